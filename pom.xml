@@ -46,6 +46,7 @@
     <z3.version>4.14.1</z3.version>
     <lint>-Xlint:all,-processing</lint>
     <test.jvm.args/>
+    <test.compiler.tier>1</test.compiler.tier>
     <test.groups.excluded>heavy</test.groups.excluded>
     <golden.update>false</golden.update>
   </properties>
@@ -131,7 +132,9 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${test.jvm.args}</argLine>
+            <!-- most tests are short and have one thread: the optimising compiler would take a core and give little back -->
+            <forkCount>2</forkCount>
+            <argLine>-XX:TieredStopAtLevel=${test.compiler.tier} -XX:+UseSerialGC ${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
             <systemPropertyVariables>
@@ -226,6 +229,7 @@
       <id>heavy</id>
       <properties>
         <test.groups.excluded/>
+        <test.compiler.tier>4</test.compiler.tier>
       </properties>
     </profile>
   </profiles>
