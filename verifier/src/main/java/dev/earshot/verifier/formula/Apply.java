@@ -11,7 +11,7 @@ public final class Apply extends Term {
     private final Set<Var> bound;
 
     private Apply(Symbol symbol, List<Term> arguments, Sort sort) {
-        super(sort, hash(symbol, arguments));
+        super(sort, hash(symbol, arguments), spread(symbol.hashCode(), arguments));
         this.free = Variables.union(arguments, Term::free);
         this.bound = Variables.union(arguments, Term::bound);
         this.symbol = symbol;

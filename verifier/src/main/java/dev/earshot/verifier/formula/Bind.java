@@ -17,7 +17,8 @@ public final class Bind extends Term {
     private Bind(Binder binder, List<Var> variables, Term body) {
         super(
                 binder == Binder.COUNT ? Sort.INT : Sort.BOOL,
-                (binder.name().hashCode() * 31 + variables.hashCode()) * 31 + body.hashCode());
+                (binder.name().hashCode() * 31 + variables.hashCode()) * 31 + body.hashCode(),
+                spread(body.spread, variables));
         this.free = Variables.without(body.free(), variables);
         this.bound = Variables.with(body.bound(), variables);
         this.binder = binder;

@@ -37,7 +37,7 @@ final class Interner {
 
         Entry(Term term) {
             super(term, DEAD);
-            this.hash = term.hashCode();
+            this.hash = term.spread;
         }
 
         @Override

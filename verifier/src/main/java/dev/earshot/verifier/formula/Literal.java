@@ -12,7 +12,7 @@ public final class Literal extends Term {
     private final long value;
 
     private Literal(Sort sort, long value) {
-        super(sort, Long.hashCode(value) * 31 + (sort == Sort.BOOL ? 7 : 11));
+        super(sort, Long.hashCode(value) * 31 + (sort == Sort.BOOL ? 7 : 11), Long.hashCode(value));
         this.value = value;
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.formula;
 
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -12,7 +13,14 @@ public abstract sealed class Term permits Literal, Var, Apply, Bind {
     private final Sort sort;
     private final int hash;
 
-    Term(Sort sort, int hash) {
+    /**
+     * A hash that tells variables of one name apart, and so may differ from run to run; {@link #hashCode} does neither. Only the
+     * interner uses it, where thousands of terms differ in nothing but their variables.
+     */
+    final int spread;
+
+    Term(Sort sort, int hash, int spread) {
+        this.spread = spread;
         this.sort = sort;
         this.hash = hash;
     }
@@ -20,6 +28,14 @@ public abstract sealed class Term permits Literal, Var, Apply, Bind {
     /** What the term denotes. */
     public final Sort sort() {
         return sort;
+    }
+
+    static int spread(int hash, List<? extends Term> parts) {
+        int spread = hash;
+        for (int i = 0; i < parts.size(); i++) {
+            spread = spread * 31 + parts.get(i).spread;
+        }
+        return spread;
     }
 
     /** The variables that occur free, in order of first occurrence. */

@@ -3,6 +3,7 @@ package dev.earshot.verifier.formula;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * A variable. Each one made is different from all others, whatever its name; the name is for printing only.
@@ -18,7 +19,7 @@ public final class Var extends Term {
     private final List<Var> variants = new ArrayList<>();
 
     private Var(String name, Sort sort, Var origin) {
-        super(sort, name.hashCode());
+        super(sort, name.hashCode(), ThreadLocalRandom.current().nextInt());
         this.name = name;
         this.origin = origin == null ? this : origin;
     }

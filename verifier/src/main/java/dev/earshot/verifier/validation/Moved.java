@@ -7,7 +7,7 @@ import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class Moved {
      */
     record Said(Term formula, Term inRange) {}
 
-    private final Map<StatedClaim, Said> initially = new HashMap<>();
+    private final Map<StatedClaim, Said> initially = new IdentityHashMap<>();
     /** By round. */
     private final List<Map<StatedClaim, Said>> after = new ArrayList<>();
 
@@ -34,7 +34,7 @@ final class Moved {
         claims.forEach(claim -> claim.at(0).ifPresent(at -> initially.put(claim, said(at, system::initially))));
         int rounds = system.rounds().size();
         for (int round = 0; round < rounds; round++) {
-            Map<StatedClaim, Said> atEnd = new HashMap<>();
+            Map<StatedClaim, Said> atEnd = new IdentityHashMap<>();
             for (StatedClaim claim : claims) {
                 int here = round;
                 claim.at((round + 1) % rounds)
