@@ -41,7 +41,8 @@ class NecessityTest {
     private static <P extends RoundProcess<?, ?>> List<String> idle(Protocol<P> protocol) {
         return protocol.spec().claims().stream()
                 .filter(claim -> claim.kind() == Claim.Kind.INVARIANT && !GOALS.contains(claim.name()))
-                .filter(claim -> followsAllTheSame(Protocol.of(protocol::make, new Without<>(protocol, claim))))
+                .filter(claim -> followsAllTheSame(
+                        protocol.withClaims(spec -> spec.include(protocol.spec(), name -> !name.equals(claim.name())))))
                 .map(Claim::name)
                 .toList();
     }

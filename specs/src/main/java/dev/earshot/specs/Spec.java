@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Collects what is claimed of an algorithm: assumptions about communication, invariants, properties, and termination.
@@ -126,6 +128,33 @@ public final class Spec<P> {
         GoodPhases<P> phases = new GoodPhases<>(unique(name), caller());
         terminations.add(phases);
         return phases;
+    }
+
+    /**
+     * States what another specification states, as far as the names are wanted: constraints, assumptions, claims and terminations.
+     * Each keeps the line where it was stated first.
+     *
+     * @throws ProtocolException if a name is in use here, or both specifications enforce something
+     */
+    public void include(Spec<P> other, Predicate<String> wanted) {
+        include(other.constraints, Constraint::name, wanted, constraints);
+        include(other.given, Assumption::name, wanted, given);
+        include(other.assumptions, Assumption::name, wanted, assumptions);
+        include(other.claims, Claim::name, wanted, claims);
+        include(other.terminations, GoodPhases::name, wanted, terminations);
+        other.enforced().filter(it -> wanted.test(it.name())).ifPresent(it -> {
+            enforce(it.name(), it.claim());
+            enforced = it;
+        });
+    }
+
+    private <T> void include(List<T> stated, Function<T, String> name, Predicate<String> wanted, List<T> into) {
+        for (T each : stated) {
+            if (wanted.test(name.apply(each))) {
+                unique(name.apply(each));
+                into.add(each);
+            }
+        }
     }
 
     private String unique(String name) {

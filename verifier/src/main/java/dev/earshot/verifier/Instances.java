@@ -16,17 +16,24 @@ import java.util.Optional;
  * @param loader makes it with other parameters
  * @param parameters their names
  */
-record Instances<P extends RoundProcess<?, ?>>(Counterexamples.Loader<P> loader, List<String> parameters) {
+public record Instances<P extends RoundProcess<?, ?>>(Counterexamples.Loader<P> loader, List<String> parameters) {
     /** Parameters are tried up to this many more than there are processes. */
     private static final int BEYOND = 1;
 
     /** Copies the list. */
-    Instances {
+    public Instances {
         parameters = List.copyOf(parameters);
     }
 
+    /** Those of a protocol, with its claims. */
+    public static <P extends RoundProcess<?, ?>> Instances<P> of(Protocol<P> protocol) {
+        return new Instances<>(
+                values -> values.equals(protocol.parameters()) ? protocol : protocol.withParameters(values),
+                List.copyOf(protocol.parameters().keySet()));
+    }
+
     /** All that its constraints allow among n processes, the smallest values first. */
-    List<Protocol<P>> among(int n) {
+    public List<Protocol<P>> among(int n) {
         List<Map<String, Integer>> candidates = List.of(Map.of());
         for (String parameter : parameters) {
             List<Map<String, Integer>> longer = new ArrayList<>();

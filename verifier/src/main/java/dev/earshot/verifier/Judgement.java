@@ -7,7 +7,6 @@ import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
-import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.session.Branches;
@@ -93,9 +92,8 @@ final class Judgement<P extends RoundProcess<?, ?>> {
         this.workers = workers;
         this.progress = progress;
         this.culprits = culprits;
-        this.loader = parameters -> load(protocol, parameters);
-        this.instances = new Instances<>(
-                loader, system.parameters().stream().map(Function::name).toList());
+        this.instances = Instances.of(protocol);
+        this.loader = instances.loader();
         this.runs = new SmallRuns<>(
                 instances,
                 system.initial().input(),
@@ -378,13 +376,5 @@ final class Judgement<P extends RoundProcess<?, ?>> {
                             + " branches of send and update can be taken from a state that satisfies the invariants");
         }
         return lines;
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <P extends RoundProcess<?, ?>> Protocol<P> load(
-            Protocol<P> protocol, Map<String, Integer> parameters) {
-        return parameters.equals(protocol.parameters())
-                ? protocol
-                : (Protocol<P>) Protocol.of(protocol.type(), parameters);
     }
 }

@@ -101,7 +101,7 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     Optional<Trace> reaching(String name, int from, int to, long states) {
         for (int n = from; n <= to && !cancelled.getAsBoolean(); n++) {
             for (Protocol<P> protocol : instances.among(n)) {
-                Protocol<P> opposite = Protocol.of(protocol::make, new Opposite<>(protocol.spec(), name));
+                Protocol<P> opposite = protocol.withClaims(new Opposite<>(protocol.spec(), name));
                 Map<String, Trace> found = new HashMap<>();
                 explored(opposite, n, Set.of(name), states).ifPresent(explored -> shortest(explored, found));
                 if (found.containsKey(name)) {

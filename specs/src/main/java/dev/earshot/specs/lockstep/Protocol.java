@@ -51,7 +51,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final Map<String, Object> remembering = new LinkedHashMap<>();
 
     @SuppressWarnings("unchecked")
-    private Protocol(Supplier<P> maker, Optional<Specification<? super P>> specification) {
+    private Protocol(Supplier<P> maker, Optional<Specification<? super P>> specification, boolean isFixed) {
         this.maker = maker;
         P sample = maker.get();
         if (sample == null || sample == maker.get()) {
@@ -62,7 +62,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         this.type = (Class<P>) sample.getClass();
         this.fields = StateFields.of(type);
         this.rounds = roundsOf(sample);
-        this.parameters = parametersOf(sample);
+        this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);
         this.spec = new Spec<>();
         Optional<Specification<? super P>> chosen = specification.or(() -> nested(type));
@@ -91,13 +91,13 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      * @throws ProtocolException if the class breaks a rule of the model
      */
     public static <P extends RoundProcess<?, ?>> Protocol<P> of(Supplier<P> maker) {
-        return new Protocol<>(maker, Optional.empty());
+        return new Protocol<>(maker, Optional.empty(), false);
     }
 
     /** The same with a given specification. */
     public static <P extends RoundProcess<?, ?>> Protocol<P> of(
             Supplier<P> maker, Specification<? super P> specification) {
-        return new Protocol<>(maker, Optional.of(specification));
+        return new Protocol<>(maker, Optional.of(specification), false);
     }
 
     /**
@@ -110,6 +110,34 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             throw new ProtocolException(type.getName() + " is no protocol: a protocol is a concrete subclass of "
                     + RoundProcess.class.getName());
         }
+        return of(maker(type, parameters));
+    }
+
+    /**
+     * The same algorithm and claims with other values of the parameters.
+     *
+     * @throws ProtocolException if these are not its parameters, or its constructor refuses the values
+     */
+    public Protocol<P> withParameters(Map<String, Integer> values) {
+        Supplier<RoundProcess<?, ?>> other = maker(type, values);
+        return of(() -> type.cast(other.get()), same());
+    }
+
+    /** The same algorithm with other claims; {@link Spec#include} takes over those that are to stay. */
+    public Protocol<P> withClaims(Specification<P> specification) {
+        return new Protocol<>(maker, Optional.of(specification), parameters.isEmpty());
+    }
+
+    /** The same algorithm with constants in place of its parameters: a proof is for these values only, and may multiply by them. */
+    public Protocol<P> fixed() {
+        return new Protocol<>(maker, Optional.of(same()), true);
+    }
+
+    private Specification<P> same() {
+        return copy -> copy.include(spec, name -> true);
+    }
+
+    private static Supplier<RoundProcess<?, ?>> maker(Class<?> type, Map<String, Integer> parameters) {
         List<Field> declared = parameterFields(type);
         Object[] arguments = new Object[declared.size()];
         for (int i = 0; i < arguments.length; i++) {
@@ -129,8 +157,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             }
         }
         Constructor<?> constructor = constructor(type, arguments.length);
-        return new Protocol<RoundProcess<?, ?>>(
-                () -> (RoundProcess<?, ?>) make(constructor, arguments), Optional.empty());
+        return () -> (RoundProcess<?, ?>) make(constructor, arguments);
     }
 
     private static Constructor<?> constructor(Class<?> type, int parameters) {

@@ -193,13 +193,10 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         outOfRange += comparison.outOfRange();
     }
 
-    @SuppressWarnings("unchecked")
     private void compare(World world, Compared comparison) {
         Protocol<P> instance;
         try {
-            instance = world.parameters.isEmpty()
-                    ? protocol
-                    : (Protocol<P>) Protocol.of(protocol.type(), world.parameters);
+            instance = world.parameters.isEmpty() ? protocol : protocol.withParameters(world.parameters);
         } catch (ProtocolException e) {
             new InitialCase<>(protocol, common.system(), world, comparison).compareThrown(e.getCause());
             return;

@@ -56,7 +56,9 @@ public final class Model {
         for (Field field : protocol.fields().fields()) {
             variables.put(field, new StateVariable(field.getName(), layouts.ofField(field)));
         }
-        tellParameters(sample.getClass());
+        if (!protocol.parameters().isEmpty()) {
+            tellParameters(sample.getClass());
+        }
         this.input = layouts.ofInput();
         this.ranges = new Ranges(roundsPerPhase, parameters());
         variables.values().forEach(variable -> ranges.tell(variable.layout()));
