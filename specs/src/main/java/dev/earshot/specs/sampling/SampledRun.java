@@ -16,6 +16,7 @@ import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -29,6 +30,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
     private final GoodPhaseWatch<P> goodPhases;
     private final RoundSource<P> source;
     private final Optional<Alterations<P>> alterations;
+    private final Consumer<Lockstep<P>> observer;
     private final RandomGenerator random;
     private final List<Object> inputs = new ArrayList<>();
     private final List<Pid> coordinators = new ArrayList<>();
@@ -44,7 +46,9 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
             ClaimWatch<P> claims,
             RoundSource<P> source,
             Optional<Alterations<P>> alterations,
-            RandomGenerator random) {
+            RandomGenerator random,
+            Consumer<Lockstep<P>> observer) {
+        this.observer = observer;
         this.protocol = protocol;
         this.claims = claims;
         this.goodPhases = new GoodPhaseWatch<>(protocol);
@@ -76,6 +80,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
     private Optional<Violation> violation() {
         try {
             run.checkOutputs();
+            observer.accept(run);
             return claims.check(run).or(() -> goodPhases.check(run));
         } catch (StepException e) {
             return Optional.of(Violation.undefined(e));

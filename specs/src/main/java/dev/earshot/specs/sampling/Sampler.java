@@ -5,6 +5,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.ClaimWatch;
+import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /**
@@ -111,6 +113,11 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** The same; the progress is told after each run how many are done, and says whether to go on. */
     public Sample sample(IntPredicate progress) {
+        return sample(progress, run -> {});
+    }
+
+    /** The same; the observer sees each run at the start of each round, and must not change it. */
+    public Sample sample(IntPredicate progress, Consumer<Lockstep<P>> observer) {
         List<Object> domain = protocol.inputs().domain(values, n);
         List<Assumption<P>> given =
                 under.map(Sampler::assumed).orElse(protocol.spec().assumptions());
@@ -126,7 +133,8 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         Optional<Trace> failure = Optional.empty();
         boolean more = true;
         while (run < runs && failure.isEmpty() && more) {
-            SampledRun<P> it = new SampledRun<>(protocol, n, domain, claims, source, alterations, root.split());
+            SampledRun<P> it =
+                    new SampledRun<>(protocol, n, domain, claims, source, alterations, root.split(), observer);
             Optional<Exercise<P>> exercise =
                     exercises.isEmpty() ? Optional.empty() : Optional.of(exercises.get(run % exercises.size()));
             failure = it.run(rounds, exercise);

@@ -26,7 +26,7 @@ public final class Premises {
     }
 
     /** What is true of every run: the constraints on parameters. */
-    List<Labelled> constants() {
+    public List<Labelled> constants() {
         List<Labelled> premises = new ArrayList<>();
         premises.add(new Labelled("phases count from 0", Terms.ge(Vocabulary.phase(), Terms.integer(0))));
         premises.addAll(constraints());
@@ -133,7 +133,7 @@ public final class Premises {
     }
 
     /** The initial state, over {@code x0}. */
-    Labelled initialState() {
+    public Labelled initialState() {
         return new Labelled("init", system.initial().formula(Moment.INITIAL));
     }
 

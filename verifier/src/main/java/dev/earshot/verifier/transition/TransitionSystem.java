@@ -75,7 +75,16 @@ public record TransitionSystem(
                         .toList());
     }
 
+    /** The same with more claims. */
+    public TransitionSystem with(List<StatedClaim> more) {
+        return claiming(Stream.concat(claims.stream(), more.stream()).toList(), terminations);
+    }
+
     private TransitionSystem claiming(Predicate<StatedClaim> claimed, List<GoodRounds> terminating) {
+        return claiming(claims.stream().filter(claimed).toList(), terminating);
+    }
+
+    private TransitionSystem claiming(List<StatedClaim> claimed, List<GoodRounds> terminating) {
         return new TransitionSystem(
                 name,
                 variables,
@@ -86,7 +95,7 @@ public record TransitionSystem(
                 presence,
                 assumptions,
                 enforced,
-                claims.stream().filter(claimed).toList(),
+                claimed,
                 terminating);
     }
 

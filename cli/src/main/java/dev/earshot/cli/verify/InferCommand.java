@@ -1,0 +1,138 @@
+package dev.earshot.cli.verify;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.Interruption;
+import dev.earshot.cli.console.Progress;
+import dev.earshot.cli.console.Words;
+import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.options.ParameterOption;
+import dev.earshot.cli.options.Protocols;
+import dev.earshot.cli.options.Question;
+import dev.earshot.cli.options.Stated;
+import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.report.Exit;
+import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.inference.Inference;
+import dev.earshot.verifier.report.Reports;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Finds the invariants that an algorithm lacks. */
+@picocli.CommandLine.Command(
+        name = "infer",
+        description = {
+            "Find invariants from which the claims of PROTOCOL follow, and print them as Java to paste.",
+            "What is printed is then compiled and verified with the claims; the exit code is that of verify."
+        })
+public final class InferCommand extends Question {
+    @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
+    String name;
+
+    @Mixin
+    ClassPathOption classPath;
+
+    @Mixin
+    ParameterOption parameters;
+
+    @Option(
+            names = "--from-scratch",
+            description = "Leave out the invariants that PROTOCOL states: they are neither used nor proved.")
+    boolean fromScratch;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "NAME",
+            description =
+                    "With --from-scratch, keep this invariant as a claim, as in --keep validity; may be given more than once.")
+    List<String> kept = List.of();
+
+    @Override
+    protected Answer answer(Console console) throws InterruptedException {
+        Class<?> type = Protocols.find(name, classPath.get(console));
+        Protocol<?> protocol = Protocols.make(type, parameters.forSomeGroup(type));
+        Set<String> ignored = ignored(protocol);
+        try (Progress progress = new Progress(console, protocol.name(), 1);
+                Decided decided = new Decided(console, null);
+                Underway told = new Underway(protocol, progress, decided)) {
+            Inference inference = new Inference(Options.usual(), told, SourceFolders.reader(console.directory()));
+            return answer(
+                    protocol,
+                    ignored,
+                    Interruption.possible(
+                            inference::cancel, () -> inference.infer(type, protocol.parameters(), ignored)));
+        }
+    }
+
+    private Set<String> ignored(Protocol<?> protocol) {
+        if (!fromScratch && !kept.isEmpty()) {
+            throw new InputException("--keep is for --from-scratch; without it all invariants are kept");
+        }
+        List<String> invariants = protocol.spec().claims().stream()
+                .filter(claim -> claim.kind() == Claim.Kind.INVARIANT)
+                .map(Claim::name)
+                .toList();
+        Stated.require(kept, "--keep", "invariant", invariants, protocol);
+        Set<String> ignored = new LinkedHashSet<>(fromScratch ? invariants : List.of());
+        kept.forEach(ignored::remove);
+        return ignored;
+    }
+
+    private static Answer answer(Protocol<?> protocol, Set<String> ignored, Inference.Result found) {
+        Reports reports = Reports.of(List.of(found.report()));
+        Exit exit = Exit.ofCode(reports.exitCode());
+        StringBuilder text = new StringBuilder(
+                "INFERRED " + Words.count(found.statements().size(), "invariant") + "   " + protocol.name()
+                        + "   " + Words.count(found.candidates(), "candidate") + ", "
+                        + Words.count(found.states(), "state") + " of runs, "
+                        + Words.count(found.counterexamples(), "counterexample") + " to induction\n");
+        ignored.forEach(
+                each -> text.append("  left out, and not proved: ").append(each).append('\n'));
+        text.append('\n');
+        found.statements().forEach(statement -> text.append(statement).append('\n'));
+        text.append(found.statements().isEmpty() ? "" : "\n")
+                .append(reports.text().replaceAll("(?m)^  PROVED .*\n", ""))
+                .append('\n')
+                .append(advice(exit, found));
+        Map<String, Object> data = new LinkedHashMap<>(Protocols.named(protocol));
+        data.put("statements", found.statements());
+        data.put("left_out", List.copyOf(ignored));
+        data.put(
+                "refusals",
+                found.report().refusals().stream().map(Report.Refusal::text).toList());
+        Map<String, String> verdicts = new LinkedHashMap<>();
+        found.report()
+                .claims()
+                .forEach(claim -> verdicts.put(claim.name(), claim.verdict().strength()));
+        data.put("verdicts", verdicts);
+        Map<String, Object> summary = new LinkedHashMap<>();
+        summary.put("inferred", found.statements().size());
+        summary.putAll(reports.figures());
+        return new Answer(exit, text.toString(), data, summary);
+    }
+
+    private static String advice(Exit exit, Inference.Result found) {
+        return switch (exit) {
+            case HOLDS ->
+                found.statements().isEmpty()
+                        ? "the claims need no further invariant\n"
+                        : "paste the statements into specify(): with them the claims are proved\n";
+            case REFUTED -> "a run breaks a claim, and no invariant can mend that\n";
+            case UNDECIDED ->
+                (found.isExhausted()
+                                ? "the budget of counterexamples is used up"
+                                : "not all claims are proved from what the templates give")
+                        + "; state the main idea of the algorithm as an invariant, and infer the rest\n";
+            case BAD_INPUT, INTERNAL_ERROR -> "";
+        };
+    }
+}

@@ -1,0 +1,121 @@
+package dev.earshot.verifier.inference;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds invariants from which the claims of an algorithm follow, and has them verified. Nothing rests on the search: its result is
+ * Java, which is compiled, read and proved like an author's.
+ */
+public final class Inference {
+    /**
+     * What was found.
+     *
+     * @param statements Java for the body of {@code specify(Spec spec)}, one invariant each
+     * @param candidates how many formulas the templates gave
+     * @param states how many states of executed runs these were tried on
+     * @param counterexamples how many counterexamples to induction chose among them
+     * @param report the verification of the algorithm with the statements
+     */
+    public record Result(List<String> statements, int candidates, int states, int counterexamples, Report report) {
+        /** Copies the list. */
+        public Result {
+            statements = List.copyOf(statements);
+        }
+
+        /** Whether the search ended because its budget of counterexamples was used up. */
+        public boolean isExhausted() {
+            return counterexamples == Strengthening.COUNTEREXAMPLES;
+        }
+    }
+
+    private final Options options;
+    private final Progress progress;
+    private final Reader reader;
+    private final Prover prover;
+    private final Verifier verifier;
+
+    /** An inference that ends in a verification with these options. */
+    public Inference(Options options, Progress progress, Reader reader) {
+        this.options = options;
+        this.progress = progress;
+        this.reader = reader;
+        this.prover = new Prover(options.proving());
+        this.verifier = new Verifier(options, progress, reader);
+    }
+
+    /**
+     * Looks for the invariants that the specification nested in the class lacks. None are looked for if the code cannot be read, or a
+     * sampled run breaks a claim; the report tells that.
+     *
+     * @param parameters values with which a process can be constructed; the proof is for all
+     * @param ignored names of claims that are neither used nor proved
+     * @throws ProtocolException if the class is no protocol, or the statements cannot be compiled beside it
+     * @throws UncheckedIOException if no temporary files can be written
+     */
+    public Result infer(Class<?> type, Map<String, Integer> parameters, Set<String> ignored) {
+        return infer(Protocol.of(type, parameters), ignored);
+    }
+
+    /** Makes a running inference end soon; callable from any thread. */
+    public void cancel() {
+        prover.cancel();
+        verifier.cancel();
+    }
+
+    private <P extends RoundProcess<?, ?>> Result infer(Protocol<P> whole, Set<String> ignored) {
+        Predicate<String> kept = name -> !ignored.contains(name);
+        Protocol<P> protocol = whole.withClaims(spec -> spec.include(whole.spec(), kept));
+        TransitionSystem system = reader.read(protocol).system().orElse(null);
+        if (system == null) {
+            return new Result(List.of(), 0, 0, 0, verifier.verify(protocol));
+        }
+        Session session = new Session(system, prover);
+        List<Integer> groups = session.groups().allowed();
+        Examples examples = new Examples(protocol, system, groups);
+        if (examples.isRefuted()) {
+            return new Result(List.of(), 0, examples.size(), 0, verifier.verify(protocol));
+        }
+        List<Candidate> candidates = Templates.of(protocol, system);
+        Set<String> taken = new HashSet<>(system.stated());
+        taken.addAll(ignored);
+        try (Workers workers = new Workers(options.threads(), progress::at)) {
+            Strengthening search = new Strengthening(
+                    session, new Induction(system, prover, groups), examples, candidates, workers, progress);
+            List<String> statements = Statements.of(protocol, taken, search.run());
+            return new Result(
+                    statements,
+                    candidates.size(),
+                    examples.size(),
+                    search.counterexamples(),
+                    verified(protocol, kept, statements));
+        }
+    }
+
+    private Report verified(Protocol<?> protocol, Predicate<String> kept, List<String> statements) {
+        if (statements.isEmpty()) {
+            return verifier.verify(protocol);
+        }
+        try (Pasted pasted = new Pasted(protocol.type())) {
+            return verifier.verify(pasted.protocol(protocol.parameters(), kept, statements));
+        } catch (IOException e) {
+            throw new UncheckedIOException("what is inferred cannot be compiled in a temporary folder", e);
+        }
+    }
+}

@@ -1,0 +1,182 @@
+package dev.earshot.verifier.inference;
+
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.classes.Access;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.ToolProvider;
+
+/**
+ * An algorithm with more statements in its specification, as if the author had pasted them. They are compiled as a class in its
+ * package, and loaded with copies of its classes. These live in a temporary folder until this is closed.
+ */
+final class Pasted implements AutoCloseable {
+    private static final String NAME = "InferredInvariants";
+
+    private final Class<?> type;
+    private final Path folder;
+    private final Copies loader;
+
+    Pasted(Class<?> type) throws IOException {
+        this.type = type;
+        this.folder = Files.createTempDirectory("earshot-infer");
+        this.loader = new Copies(folder, type);
+    }
+
+    /**
+     * The copy of the algorithm, with the statements after those of its own that are kept.
+     *
+     * @throws ProtocolException if they cannot be compiled
+     */
+    Protocol<?> protocol(Map<String, Integer> parameters, Predicate<String> kept, List<String> statements)
+            throws IOException {
+        for (Class<?> member : type.getNestMembers()) {
+            Path file = folder.resolve(fileOf(member.getName()));
+            Files.createDirectories(file.getParent());
+            Files.write(file, Access.withinPackage(member));
+        }
+        compile(Files.writeString(folder.resolve(NAME + ".java"), source(statements)));
+        String name = type.getPackageName().isEmpty() ? NAME : type.getPackageName() + "." + NAME;
+        try {
+            Object more = loader.loadClass(name).getConstructor().newInstance();
+            return extended(Protocol.of(loader.loadClass(type.getName()), parameters), kept, more);
+        } catch (ReflectiveOperationException e) {
+            throw new AssertionError(name + " was compiled and cannot be loaded", e);
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <P extends RoundProcess<?, ?>> Protocol<P> extended(
+            Protocol<P> copy, Predicate<String> kept, Object more) {
+        return copy.withClaims(spec -> {
+            spec.include(copy.spec(), kept);
+            ((Specification<P>) more).specify(spec);
+        });
+    }
+
+    private String source(List<String> statements) {
+        StringJoiner declared = new StringJoiner(", ", "<", ">").setEmptyValue("");
+        StringJoiner used = new StringJoiner(", ", "<", ">").setEmptyValue("");
+        for (TypeVariable<?> variable : type.getTypeParameters()) {
+            used.add(variable.getName());
+            declared.add(Arrays.stream(variable.getBounds())
+                    .map(Type::getTypeName)
+                    .collect(Collectors.joining(" & ", variable.getName() + " extends ", "")));
+        }
+        String process = "<" + Fields.name(type, type) + used + ">";
+        // the head shares the first line, so that reports count the lines of what is printed
+        return (type.getPackageName().isEmpty() ? "" : "package " + type.getPackageName() + "; ")
+                + "public final class " + NAME + declared + " implements " + Specification.class.getName() + process
+                + " { public void specify(" + Spec.class.getName() + process + " spec) { "
+                + String.join("\n", statements) + "\n} }\n";
+    }
+
+    private void compile(Path source) {
+        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+        if (compiler == null) {
+            throw new ProtocolException("this Java has no compiler, with which to check what is inferred; use a JDK");
+        }
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        if (compiler.run(
+                        null,
+                        said,
+                        said,
+                        "-proc:none",
+                        "-encoding",
+                        "UTF-8",
+                        "-sourcepath",
+                        folder.toString(),
+                        "-cp",
+                        classPath(),
+                        "-d",
+                        folder.toString(),
+                        source.toString())
+                != 0) {
+            throw new ProtocolException(
+                    "what is inferred of " + type.getName() + " cannot be compiled beside it; let its fields,"
+                            + " parameters and rounds be visible in its package\n" + said);
+        }
+    }
+
+    private String classPath() {
+        StringJoiner path = new StringJoiner(File.pathSeparator).add(folder.toString());
+        for (ClassLoader each = type.getClassLoader(); each != null; each = each.getParent()) {
+            if (each instanceof URLClassLoader known) {
+                Arrays.stream(known.getURLs())
+                        .forEach(url ->
+                                path.add(Path.of(URI.create(url.toString())).toString()));
+            }
+        }
+        return path.add(System.getProperty("java.class.path")).toString();
+    }
+
+    private static String fileOf(String className) {
+        return className.replace('.', '/') + ".class";
+    }
+
+    @Override
+    public void close() throws IOException {
+        loader.close();
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+    /** Loads all classes anew but those of the JDK and of the model: a package is one only within one loader. */
+    private static final class Copies extends URLClassLoader {
+        Copies(Path folder, Class<?> original) throws IOException {
+            super(original.getClassLoader().getName(), new URL[] {folder.toUri().toURL()}, original.getClassLoader());
+            setDefaultAssertionStatus(original.desiredAssertionStatus());
+        }
+
+        @Override
+        public URL getResource(String name) {
+            URL own = findResource(name);
+            return own != null ? own : super.getResource(name);
+        }
+
+        @Override
+        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            Class<?> known = findLoadedClass(name);
+            if (known != null) {
+                return known;
+            }
+            URL file = getResource(fileOf(name));
+            if (file == null
+                    || file.getProtocol().equals("jrt")
+                    || name.startsWith(Spec.class.getPackageName() + ".")) {
+                return super.loadClass(name, resolve);
+            }
+            try (InputStream in = file.openStream()) {
+                byte[] bytes = in.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+    }
+}

@@ -1,0 +1,166 @@
+package dev.earshot.verifier.inference;
+
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.SmallGroups;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Chooses among the candidates by counterexamples to induction. The shortest candidate that excludes the start of a failing step is
+ * added. If none excludes it, what is false at its end is dropped. So a sufficient set is found whenever the largest inductive subset
+ * is one, and the solver sees only candidates that some counterexample has called for.
+ *
+ * <p>Sources: C. Flanagan, K. R. M. Leino, "Houdini, an annotation assistant for ESC/Java", FME 2001; D. Neider, S. Saha, P. Garg, P.
+ * Madhusudan, "Sorcar: property-driven algorithms for learning conjunctive invariants", SAS 2019.
+ */
+final class Strengthening {
+    /** The budget of a search. */
+    static final int COUNTEREXAMPLES = 1_000;
+    /** How often it begins again because what small groups accept is not proved for all. */
+    private static final int ATTEMPTS = 4;
+
+    private final Session session;
+    private final Workers workers;
+    private final Progress progress;
+    private final Induction induction;
+    private final Examples examples;
+    private final List<Candidate> candidates;
+    private final List<Candidate> chosen = new ArrayList<>();
+    /** The rounds that candidates had before idle ones were left out. */
+    private final Map<Candidate, BitSet> unpruned = new HashMap<>();
+
+    private int counterexamples;
+
+    Strengthening(
+            Session session,
+            Induction induction,
+            Examples examples,
+            List<Candidate> candidates,
+            Workers workers,
+            Progress progress) {
+        this.session = session;
+        this.induction = induction;
+        this.examples = examples;
+        this.candidates = candidates;
+        this.workers = workers;
+        this.progress = progress;
+    }
+
+    /** Candidates that carry as many claims as any can; none if the budget is used up. */
+    List<Candidate> run() {
+        for (int attempt = 1; strengthen(); attempt++) {
+            prune();
+            if (attempt == ATTEMPTS || !learnFromProofs()) {
+                return List.copyOf(chosen);
+            }
+        }
+        return List.of();
+    }
+
+    int counterexamples() {
+        return counterexamples;
+    }
+
+    private boolean strengthen() {
+        while (counterexamples < COUNTEREXAMPLES && !session.isCancelled()) {
+            chosen.removeIf(each -> each.rounds.isEmpty());
+            Optional<Induction.Failure> failure = induction.failure(chosen);
+            if (failure.isEmpty()) {
+                return true;
+            }
+            progress.at(++counterexamples, COUNTEREXAMPLES, "counterexamples to induction");
+            excluding(failure.get()).ifPresentOrElse(chosen::add, () -> {
+                induction.weaken(failure.get(), chosen);
+                induction.broken(failure.get()).forEach(induction::abandon);
+            });
+        }
+        return false;
+    }
+
+    private Optional<Candidate> excluding(Induction.Failure failure) {
+        int round = failure.situation().round();
+        return candidates.stream()
+                .filter(each -> round != Induction.START && each.rounds.get(round))
+                .filter(each -> !Evaluator.holds(each.term(), failure.structure()) && examples.allow(each, round))
+                .findFirst();
+    }
+
+    /** Leaves out what the claims can do without, the longest first. */
+    private void prune() {
+        chosen.sort(Comparator.comparingInt(each -> each.formula.size()));
+        List<Candidate> all = List.copyOf(chosen);
+        for (int i = all.size() - 1; i >= 0; i--) {
+            progress.at(all.size() - i, all.size(), "invariants tried for whether they are needed");
+            if (chosen.contains(all.get(i))) {
+                tryWithout(all.get(i));
+            }
+        }
+    }
+
+    /** Houdini on the others; what is left of them stays if the claims still follow. */
+    private void tryWithout(Candidate idle) {
+        Map<Candidate, BitSet> before = new HashMap<>();
+        chosen.forEach(each -> before.put(each, (BitSet) each.rounds.clone()));
+        before.forEach(unpruned::putIfAbsent);
+        idle.rounds.clear();
+        for (var failure = induction.failure(chosen); failure.isPresent(); failure = induction.failure(chosen)) {
+            if (!induction.broken(failure.get()).isEmpty()) {
+                restore(before);
+                return;
+            }
+            induction.weaken(failure.get(), chosen);
+        }
+        chosen.removeIf(each -> each.rounds.isEmpty());
+    }
+
+    private static void restore(Map<Candidate, BitSet> rounds) {
+        rounds.forEach((candidate, earlier) -> candidate.rounds.or(earlier));
+    }
+
+    /** Tries proofs for every n; true if that shows a larger group to search, or a candidate that is beyond the prover. */
+    private boolean learnFromProofs() {
+        Map<String, Candidate> named = new HashMap<>();
+        chosen.forEach(each -> named.put(each.formula.java(), each));
+        List<Obligation> obligations =
+                Obligations.of(session.system()
+                                .with(chosen.stream().map(Candidate::stated).toList()))
+                        .stream()
+                        .filter(each -> each.alternatives().size() == 1)
+                        .filter(each -> named.containsKey(each.claim()) || induction.isPursued(each.name()))
+                        .toList();
+        Map<Obligation, SmallGroups> small = session.small(workers, obligations);
+        List<Outcome> outcomes = workers.all(
+                obligations, each -> "proofs tried", each -> session.prove(small.get(each), Prover.Patience.WHOLE));
+        boolean isLarger = false;
+        List<Candidate> beyond = new ArrayList<>();
+        for (int i = 0; i < outcomes.size(); i++) {
+            if (outcomes.get(i) instanceof Outcome.Refuted refuted) {
+                isLarger |= induction.include(refuted.n());
+            } else if (outcomes.get(i) instanceof Outcome.Unknown
+                    && named.containsKey(obligations.get(i).claim())) {
+                beyond.add(named.get(obligations.get(i).claim()));
+            }
+        }
+        if (!isLarger && beyond.isEmpty()) {
+            return false;
+        }
+        restore(unpruned);
+        unpruned.clear();
+        if (!isLarger) {
+            beyond.forEach(each -> each.rounds.clear());
+        }
+        return true;
+    }
+}
