@@ -11,7 +11,9 @@ import dev.earshot.cli.run.RunCommand;
 import dev.earshot.cli.run.SampleCommand;
 import dev.earshot.cli.run.SimulateCommand;
 import dev.earshot.cli.verify.ExplainCommand;
+import dev.earshot.cli.verify.InferCommand;
 import dev.earshot.cli.verify.ShowCommand;
+import dev.earshot.cli.verify.SweepCommand;
 import dev.earshot.cli.verify.VerifyCommand;
 import java.util.List;
 import picocli.CommandLine;
@@ -31,6 +33,8 @@ import picocli.CommandLine.Option;
             VerifyCommand.class,
             WatchCommand.class,
             ExplainCommand.class,
+            InferCommand.class,
+            SweepCommand.class,
             ExploreCommand.class,
             RunCommand.class,
             SimulateCommand.class,

@@ -26,12 +26,15 @@ import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.ReportStore;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.variation.Stability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
@@ -116,6 +119,14 @@ public final class VerifyCommand implements Command {
     int seed;
 
     @Option(
+            names = "--stability",
+            paramLabel = "SEEDS",
+            converter = OptionValues.Positive.class,
+            description =
+                    "Prove everything anew with so many seeds of the solver, and name the obligations whose verdict or effort depends on the seed. The report is that of the worst seed.")
+    Integer seeds;
+
+    @Option(
             names = "--no-cache",
             description =
                     "Prove everything anew. Otherwise what was proved before, of the same code by the same prover, is taken"
@@ -144,6 +155,12 @@ public final class VerifyCommand implements Command {
         List<Protocol<?>> protocols = protocols(console);
         if (folder != null) {
             console.folders().take(console, folder, "--out");
+        }
+        if (seeds != null && (quick || seeds < 2)) {
+            throw new InputException(
+                    quick
+                            ? "--quick proves nothing that --stability could compare; give one of them"
+                            : "--stability compares seeds; give 2 or more, as in --stability 20");
         }
         if (second != null) {
             if (quick) {
@@ -191,7 +208,7 @@ public final class VerifyCommand implements Command {
             throws InterruptedException {
         List<Report> reports = new ArrayList<>();
         for (Protocol<?> protocol : protocols) {
-            Report report = verified(console, protocol, decided);
+            Report report = seeds == null ? verified(console, protocol, decided) : worst(console, protocol, decided);
             runs.keep(protocol, report);
             report.secondOpinion().ifPresent(opinion -> keep(console, protocol, opinion));
             reports.add(report);
@@ -245,6 +262,25 @@ public final class VerifyCommand implements Command {
         return report;
     }
 
+    /** Verifies with each seed, and tells how these differ. */
+    private Report worst(Console console, Protocol<?> protocol, Decided decided) throws InterruptedException {
+        Map<Integer, Report> bySeed = new LinkedHashMap<>();
+        for (int i = 0; i < seeds; i++) {
+            int next = (int) ((seed + (long) i) % Integer.MAX_VALUE);
+            bySeed.put(
+                    next,
+                    verifiedAnew(
+                            console, protocol, Options.seeded(next).validating(cases), Set.copyOf(claims), decided));
+        }
+        (isReadByPeople() ? console.out() : console.err())
+                .print(StabilityText.of(protocol.name(), seeds, Stability.of(bySeed)) + "\n");
+        int exit = Reports.of(List.copyOf(bySeed.values())).exitCode();
+        return bySeed.values().stream()
+                .filter(report -> report.exitCode() == exit)
+                .findFirst()
+                .orElseThrow();
+    }
+
     private Report verifiedAnew(
             Console console, Protocol<?> protocol, Options options, Set<String> asked, Decided decided)
             throws InterruptedException {
@@ -264,8 +300,9 @@ public final class VerifyCommand implements Command {
                             () -> verifier.verify(protocol, asked));
                 }
             }
-            ProofStore store =
-                    noCache ? ProofStore.none() : ProofStore.in(console.caches().resolve("proofs"));
+            ProofStore store = noCache || seeds != null
+                    ? ProofStore.none()
+                    : ProofStore.in(console.caches().resolve("proofs"));
             Verifier verifier = new Verifier(options, told, reader, store);
             return Interruption.possible(
                     () -> {

@@ -1,0 +1,174 @@
+package dev.earshot.verifier.variation;
+
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.explore.Explorer;
+import dev.earshot.verifier.explore.answer.Counterexample;
+import dev.earshot.verifier.explore.answer.Exploration;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.obligation.Obligations;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The verdicts on a family of algorithms: one text with many values of its parameters. Values that the constraints exclude are tried
+ * too, which shows whether the constraints ask for more than is needed.
+ *
+ * @param <P> the processes
+ */
+public final class Sweep<P extends RoundProcess<?, ?>> {
+    /** Values that the constraints allow in no group up to this size count as excluded. */
+    public static final int LARGEST_GROUP = 64;
+
+    /** What is known of the claims for some values. */
+    public enum Finding {
+        /** All are proved. */
+        PROVED,
+        /** All hold in every run of the one group, with two input values. */
+        EXPLORED,
+        /** An executed run breaks one, or its code throws. */
+        REFUTED,
+        UNKNOWN
+    }
+
+    /**
+     * One member of the family.
+     *
+     * @param isAllowed whether the constraints allow it; if not, it was tried without them
+     * @param detail how far the finding reaches, or why nothing is known
+     * @param run what refutes it, if anything does
+     */
+    public record Point(
+            Map<String, Integer> parameters, boolean isAllowed, Finding finding, String detail, Optional<Trace> run) {}
+
+    private final Protocol<P> family;
+    private final Set<String> claims;
+    private final Verifier verifier;
+    private volatile boolean isCancelled;
+    private Report general;
+
+    /**
+     * @param claims the names of those that count; other invariants only serve the proofs
+     * @throws IllegalArgumentException if there is none
+     */
+    public Sweep(Protocol<P> family, Set<String> claims, Verifier verifier) {
+        if (claims.isEmpty()) {
+            throw new IllegalArgumentException("a sweep of " + family.name() + " is asked about no claim");
+        }
+        this.family = family;
+        this.claims = Set.copyOf(claims);
+        this.verifier = verifier;
+    }
+
+    /**
+     * The member with these values as constants, for every n that its constraints allow.
+     *
+     * @throws ProtocolException if the constructor refuses the values
+     */
+    public Point forEveryGroup(Map<String, Integer> values) {
+        Protocol<P> member = family.withParameters(values).fixed();
+        boolean isAllowed = IntStream.rangeClosed(1, LARGEST_GROUP)
+                .anyMatch(n -> member.brokenConstraint(n).isEmpty());
+        Report report = verifier.verify(isAllowed ? member : unconstrained(member), claims);
+        for (ClaimReport claim : asked(report)) {
+            if (claim.verdict() instanceof Verdict.Refuted refuted) {
+                return refuted(values, isAllowed, claim.name(), refuted.trace());
+            }
+        }
+        return obstacle(report)
+                .map(why -> new Point(values, isAllowed, Finding.UNKNOWN, why, Optional.empty()))
+                .orElseGet(() -> proved(values, isAllowed, report));
+    }
+
+    /**
+     * The member with these values among n processes: proved if the proof for all parameters covers it, else explored.
+     *
+     * @throws ProtocolException if the constructor refuses the values
+     */
+    public Point among(int n, Map<String, Integer> values) {
+        Protocol<P> member = family.withParameters(values);
+        boolean isAllowed = member.brokenConstraint(n).isEmpty();
+        if (isAllowed) {
+            general = general == null ? verifier.verify(member, claims) : general;
+            if (obstacle(general).isEmpty()) {
+                return proved(values, true, general);
+            }
+        }
+        ExplorationOptions options = ExplorationOptions.of(n)
+                .withClaims(claims.toArray(String[]::new))
+                .watchedBy(() -> isCancelled, progress -> {});
+        try {
+            Exploration found = Explorer.explore(unconstrained(member), options);
+            if (found instanceof Exploration.Refuted refuted) {
+                Counterexample first = refuted.counterexamples().get(0);
+                return refuted(values, isAllowed, first.claim(), first.trace());
+            }
+            Finding finding = found instanceof Exploration.Holds ? Finding.EXPLORED : Finding.UNKNOWN;
+            return new Point(
+                    values,
+                    isAllowed,
+                    finding,
+                    found instanceof Exploration.Exhausted end ? end.why() : found.strength(),
+                    Optional.empty());
+        } catch (ProtocolException | IllegalArgumentException e) {
+            return new Point(values, isAllowed, Finding.UNKNOWN, e.getMessage(), Optional.empty());
+        }
+    }
+
+    /** Makes running and later questions end soon; callable from any thread. */
+    public void cancel() {
+        isCancelled = true;
+        verifier.cancel();
+    }
+
+    private Point proved(Map<String, Integer> values, boolean isAllowed, Report report) {
+        return new Point(
+                values,
+                isAllowed,
+                Finding.PROVED,
+                asked(report).get(0).verdict().strength(),
+                Optional.empty());
+    }
+
+    private static Point refuted(Map<String, Integer> values, boolean isAllowed, String claim, Trace run) {
+        String detail = "\"" + claim + "\" is false, n=" + run.schedule().n() + " rounds="
+                + run.schedule().rounds().size();
+        return new Point(values, isAllowed, Finding.REFUTED, detail, Optional.of(run));
+    }
+
+    private List<ClaimReport> asked(Report report) {
+        return report.claims().stream()
+                .filter(claim -> claims.contains(claim.name()) || claim.name().equals(Obligations.DEFINEDNESS))
+                .toList();
+    }
+
+    /** Why the report is no proof, if it is none. */
+    private static Optional<String> obstacle(Report report) {
+        return Stream.concat(
+                        report.refusals().stream()
+                                .map(refusal ->
+                                        refusal.text().lines().findFirst().orElseThrow()),
+                        report.claims().stream()
+                                .filter(claim -> !claim.verdict().isGood())
+                                .map(claim -> "\"" + claim.name() + "\" is "
+                                        + claim.verdict().strength()))
+                .findFirst();
+    }
+
+    private Protocol<P> unconstrained(Protocol<P> member) {
+        List<String> constraints =
+                member.spec().constraints().stream().map(Spec.Constraint::name).toList();
+        return member.withClaims(spec -> spec.include(member.spec(), name -> !constraints.contains(name)));
+    }
+}
