@@ -21,7 +21,7 @@ public final class HeardOf {
         for (int i = 0; i < ATTEMPTS; i++) {
             HeardOfSets drawn = draw(conditions, now, random);
             now.hearing(drawn);
-            if (conditions.stream().allMatch(condition -> condition.claim().holds(now))) {
+            if (conditions.stream().allMatch(condition -> condition.allows(now))) {
                 return drawn;
             }
         }
@@ -33,7 +33,7 @@ public final class HeardOf {
     private static <P extends RoundProcess<?, ?>> HeardOfSets draw(
             List<Assumption<P>> conditions, GlobalState<P> now, Random random) {
         List<Assumption<P>> generators = conditions.stream()
-                .filter(condition -> condition.named().isPresent())
+                .filter(condition -> condition.named().isPresent() && condition.appliesIn(now.round()))
                 .toList();
         if (!generators.isEmpty()) {
             return generators

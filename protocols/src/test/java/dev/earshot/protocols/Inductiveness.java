@@ -11,6 +11,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
+import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.GlobalState;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Moment;
@@ -326,16 +327,12 @@ public final class Inductiveness<P extends RoundProcess<?, ?>> {
     }
 
     private boolean holds(Claim<P> claim, GlobalState<P> init, GlobalState<P> now) {
-        if (claim instanceof Claim.OfPair<P> pair) {
-            return pair.claim().holds(init, now);
+        if (!ClaimWatch.isAsked(protocol, claim, now.round(), true)) {
+            return true;
         }
-        Claim.OfState<P> state = (Claim.OfState<P>) claim;
-        boolean here = state.after().isEmpty()
-                || state.after().stream()
-                        .anyMatch(each -> (protocol.indexOf(each) + 1 - now.round())
-                                        % protocol.rounds().size()
-                                == 0);
-        return !here || state.claim().holds(now);
+        return claim instanceof Claim.OfPair<P> pair
+                ? pair.claim().holds(init, now)
+                : ((Claim.OfState<P>) claim).claim().holds(now);
     }
 
     private GlobalState<P> show(State state, List<ProcessHost<P>> hosts) {

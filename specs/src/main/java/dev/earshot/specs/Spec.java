@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Collects what is claimed of an algorithm: assumptions about communication, invariants, properties, and termination.
@@ -45,7 +46,13 @@ public final class Spec<P> {
     private final List<Assumption<P>> assumptions = new ArrayList<>();
     private final List<Claim<P>> claims = new ArrayList<>();
     private final List<GoodPhases<P>> terminations = new ArrayList<>();
+    private final List<Class<?>> phase;
     private Enforced<P> enforced;
+
+    /** An empty specification of an algorithm whose phase has rounds of these classes, in order. */
+    public Spec(List<Class<?>> phase) {
+        this.phase = List.copyOf(phase);
+    }
 
     /** Which parameters and n are allowed: a condition on any one process, over its parameters and n(). */
     public void constrain(String name, Condition<P> condition) {
@@ -59,15 +66,41 @@ public final class Spec<P> {
         given.add(new Assumption<>(unique(name), initial, Optional.empty(), caller()));
     }
 
-    /** The heard-of sets of every round satisfy the predicate. */
-    public void assume(RoundPredicate<P> predicate) {
-        assumptions.add(
-                new Assumption<>(unique(predicate.name()), predicate.claim(), Optional.of(predicate), caller()));
+    /** The heard-of sets of every round satisfy the predicate, or {@linkplain EveryRound#in those of some rounds}. */
+    public EveryRound assume(RoundPredicate<P> predicate) {
+        return assume(new Assumption<>(unique(predicate.name()), predicate.claim(), Optional.of(predicate), caller()));
     }
 
-    /** The heard-of sets of every round satisfy the condition. */
-    public void assume(String name, StateClaim<P> heardOf) {
-        assumptions.add(new Assumption<>(unique(name), heardOf, Optional.empty(), caller()));
+    /** The heard-of sets of every round satisfy the condition, or {@linkplain EveryRound#in those of some rounds}. */
+    public EveryRound assume(String name, StateClaim<P> heardOf) {
+        return assume(new Assumption<>(unique(name), heardOf, Optional.empty(), caller()));
+    }
+
+    /** The rounds become a part of the name, as verdicts name what they assume. */
+    private EveryRound assume(Assumption<P> stated) {
+        int place = assumptions.size();
+        assumptions.add(stated);
+        return new EveryRound(rounds -> {
+            List<Boolean> places =
+                    phase.stream().map(ofPhase(stated.name(), rounds)::contains).toList();
+            String name = rounds.stream()
+                    .map(Class::getSimpleName)
+                    .collect(Collectors.joining(" and ", stated.name() + " in ", ""));
+            names.remove(assumptions.get(place).name());
+            assumptions.set(
+                    place, new Assumption<>(unique(name), stated.claim(), stated.named(), stated.where(), places));
+        });
+    }
+
+    private List<Class<?>> ofPhase(String name, List<Class<?>> rounds) {
+        for (Class<?> round : rounds) {
+            if (!phase.contains(round)) {
+                throw new ProtocolException("\"" + name + "\" is assumed in " + round.getName()
+                        + ", which is no round of this algorithm; its rounds are "
+                        + phase.stream().map(Class::getSimpleName).toList());
+            }
+        }
+        return rounds;
     }
 
     /** What the runtime waits for, whatever the timeout, before a process closes a round; it implies the assumptions. */
@@ -102,20 +135,28 @@ public final class Spec<P> {
 
     /** Holds of the initial state and the one at the start of any round; follows from the invariants. */
     public void property(String name, PairClaim<P> initialAndNow) {
-        claims.add(new Claim.OfPair<>(Claim.Kind.PROPERTY, unique(name), initialAndNow, caller()));
+        ofPair(Claim.Kind.PROPERTY, name, initialAndNow);
     }
 
     /**
      * Holds of the initial state and the one at the start of every round; inductive together with the other
      * invariants.
      */
-    public void invariant(String name, PairClaim<P> initialAndNow) {
-        claims.add(new Claim.OfPair<>(Claim.Kind.INVARIANT, unique(name), initialAndNow, caller()));
+    public Invariant invariant(String name, PairClaim<P> initialAndNow) {
+        return new Invariant(ofPair(Claim.Kind.INVARIANT, name, initialAndNow));
     }
 
-    /** Holds of the states before and after every round. */
-    public void step(String name, PairClaim<P> beforeAndAfter) {
-        claims.add(new Claim.OfPair<>(Claim.Kind.STEP, unique(name), beforeAndAfter, caller()));
+    /** Holds of the states before and after every round, or {@linkplain EveryRound#in some rounds}. */
+    public EveryRound step(String name, PairClaim<P> beforeAndAfter) {
+        return new EveryRound(ofPair(Claim.Kind.STEP, name, beforeAndAfter));
+    }
+
+    /** States the claim, and gives what restricts it to some rounds. */
+    private Consumer<List<Class<?>>> ofPair(Claim.Kind kind, String name, PairClaim<P> claim) {
+        int place = claims.size();
+        StackTraceElement where = caller();
+        claims.add(new Claim.OfPair<>(kind, unique(name), List.of(), claim, where));
+        return rounds -> claims.set(place, new Claim.OfPair<>(kind, name, rounds, claim, where));
     }
 
     /** Holds in some state of some run; a specification with such a claim cannot be true of nothing. */
@@ -227,6 +268,7 @@ public final class Spec<P> {
         boolean stay = claims.stream()
                 .anyMatch(claim -> claim instanceof Claim.OfPair<P> pair
                         && pair.kind() == Claim.Kind.STEP
+                        && pair.after().isEmpty()
                         && pair.claim() instanceof Consensus.Irrevocability);
         return agree && stay;
     }
@@ -254,6 +296,12 @@ public final class Spec<P> {
         /** The line that stated it. */
         StackTraceElement where();
 
+        /**
+         * The rounds at whose end it is asked; none if it is asked everywhere. The end of the last round of a phase is the start of a
+         * phase, the initial state included.
+         */
+        List<Class<?>> after();
+
         /** When a claim is to hold. */
         enum Kind {
             /** At the start of every round, or after one round of each phase; inductive together with the others. */
@@ -266,27 +314,64 @@ public final class Spec<P> {
             REACHABLE
         }
 
-        /**
-         * A claim about one state.
-         *
-         * @param after the rounds after which it holds; none if it holds at the start of every round. After the last round of a
-         *     phase is the start of a phase, the initial state included.
-         */
+        /** A claim about one state. */
         record OfState<P>(Kind kind, String name, List<Class<?>> after, StateClaim<P> claim, StackTraceElement where)
                 implements Claim<P> {}
 
         /** A claim about two states: the initial one and any later one (PROPERTY), or those around a round (STEP). */
-        record OfPair<P>(Kind kind, String name, PairClaim<P> claim, StackTraceElement where) implements Claim<P> {}
+        record OfPair<P>(Kind kind, String name, List<Class<?>> after, PairClaim<P> claim, StackTraceElement where)
+                implements Claim<P> {}
     }
 
     /**
      * A condition on the heard-of sets of one round, or on the initial state, with the place where it was stated.
      *
      * @param named the named predicate, which can generate heard-of sets, unless the condition is a plain lambda
+     * @param rounds for each round of a phase, whether it applies there; one entry stands for all rounds
      * @param <P> the processes
      */
     public record Assumption<P>(
-            String name, StateClaim<P> claim, Optional<RoundPredicate<P>> named, StackTraceElement where) {}
+            String name,
+            StateClaim<P> claim,
+            Optional<RoundPredicate<P>> named,
+            StackTraceElement where,
+            List<Boolean> rounds) {
+        /** One that applies in every round. */
+        public Assumption(
+                String name, StateClaim<P> claim, Optional<RoundPredicate<P>> named, StackTraceElement where) {
+            this(name, claim, named, where, List.of(true));
+        }
+
+        /** Whether it says anything of this round, counted from 0 through all phases. */
+        public boolean appliesIn(int round) {
+            return rounds.get(round % rounds.size());
+        }
+
+        /** Whether it allows the round that starts in this state. */
+        public boolean allows(Global<P> hearing) {
+            return !appliesIn(hearing.round()) || claim.holds(hearing);
+        }
+    }
+
+    /** An assumption or a step claim that was just stated: it speaks of every round, unless it is said of which. */
+    public static final class EveryRound {
+        private final Consumer<List<Class<?>>> restrict;
+
+        EveryRound(Consumer<List<Class<?>>> restrict) {
+            this.restrict = restrict;
+        }
+
+        /** Says that it speaks of these rounds only, as in {@code spec.assume(PerRound.noSplit()).in(Vote.class)}. */
+        public void in(Class<?> round, Class<?>... more) {
+            restrict.accept(all(round, more));
+        }
+    }
+
+    private static List<Class<?>> all(Class<?> first, Class<?>... more) {
+        List<Class<?>> all = new ArrayList<>(List.of(more));
+        all.add(0, first);
+        return List.copyOf(all);
+    }
 
     /** An invariant that was just stated: it holds at the start of every round, unless it is said after which. */
     public static final class Invariant {
@@ -302,9 +387,7 @@ public final class Spec<P> {
          * with the algorithm's name: {@code LastVoting.Decide.class}.
          */
         public void after(Class<?> round, Class<?>... more) {
-            List<Class<?>> rounds = new ArrayList<>(List.of(more));
-            rounds.add(0, round);
-            holds.accept(rounds);
+            holds.accept(all(round, more));
         }
     }
 }

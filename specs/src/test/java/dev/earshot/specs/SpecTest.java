@@ -8,11 +8,12 @@ import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.toy.ToyFloodMin;
 import dev.earshot.specs.toy.ToyOneThirdRule;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SpecTest {
-    private final Spec<ToyFloodMin> spec = new Spec<>();
+    private final Spec<ToyFloodMin> spec = new Spec<>(List.of());
 
     @Test
     void what_was_stated_is_kept_in_order() {
@@ -115,7 +116,8 @@ class SpecTest {
 
     @Test
     void good_phases_are_links_of_conditions_and_what_they_lead_to() {
-        GoodPhases<ToyOneThirdRule<Integer>> phases = new Spec<ToyOneThirdRule<Integer>>().termination("all decide");
+        GoodPhases<ToyOneThirdRule<Integer>> phases =
+                new Spec<ToyOneThirdRule<Integer>>(List.of()).termination("all decide");
         phases.when(PerRound.uniform())
                 .when("large", g -> true)
                 .then("all hold one value", g -> true)
@@ -153,7 +155,7 @@ class SpecTest {
 
     @Test
     void outcomes_may_be_passed_on_where_all_that_is_put_out_is_claimed_to_agree_and_to_stay() {
-        Spec<ToyOneThirdRule<Integer>> spec = new Spec<>();
+        Spec<ToyOneThirdRule<Integer>> spec = new Spec<>(List.of());
         spec.reachable("they agree once", Consensus.agreement());
         spec.property("own agreement", g -> g.forAll(p -> g.forAll(q -> p.decision == q.decision)));
         spec.step("irrevocability", Consensus.irrevocability());
@@ -162,7 +164,7 @@ class SpecTest {
         spec.property("agreement", Consensus.agreement());
         assertThat(spec.agreesOnOutput()).isTrue();
 
-        Spec<ToyOneThirdRule<Integer>> fickle = new Spec<>();
+        Spec<ToyOneThirdRule<Integer>> fickle = new Spec<>(List.of());
         fickle.property("agreement", Consensus.agreement());
         assertThat(fickle.agreesOnOutput()).isFalse();
     }

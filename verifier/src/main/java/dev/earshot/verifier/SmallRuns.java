@@ -3,7 +3,6 @@ package dev.earshot.verifier;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
-import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
@@ -18,6 +17,7 @@ import dev.earshot.verifier.explore.question.ExplorationOptions.Budget;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.transition.Layout;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -116,11 +116,11 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     private record Opposite<P extends RoundProcess<?, ?>>(Spec<P> stated, String name) implements Specification<P> {
         @Override
         public void specify(Spec<P> spec) {
-            stated.constraints().forEach(it -> spec.constrain(it.name(), it.condition()));
-            stated.given().forEach(it -> spec.given(it.name(), it.claim()));
-            for (Assumption<P> it : stated.assumptions()) {
-                it.named().ifPresentOrElse(spec::assume, () -> spec.assume(it.name(), it.claim()));
-            }
+            Set<String> claimed = new HashSet<>();
+            stated.claims().forEach(it -> claimed.add(it.name()));
+            stated.terminations().forEach(it -> claimed.add(it.name()));
+            stated.enforced().ifPresent(it -> claimed.add(it.name()));
+            spec.include(stated, it -> !claimed.contains(it));
             for (Claim<P> claim : stated.claims()) {
                 if (claim instanceof Claim.OfState<P> state && state.name().equals(name)) {
                     StateClaim<P> reached = state.claim();

@@ -34,7 +34,7 @@ final class Unenforced {
         ClaimWatch<P> watch = new ClaimWatch<>(protocol);
         for (Assumption<P> stated : protocol.spec().assumptions()) {
             if (stated.name().equals(assumption)) {
-                return watch.check(stated.name(), stated.where(), stated.claim(), now)
+                return watch.check(stated.name(), stated.where(), stated::allows, now)
                         .map(violation -> told(protocol, schedule, violation, enforced.get()));
             }
         }

@@ -62,7 +62,7 @@ public final class Assumed {
         for (int r = 0; r < schedule.rounds().size(); r++) {
             run.now().hearing(schedule.rounds().get(r));
             for (Assumption<P> assumption : protocol.spec().assumptions()) {
-                if (!assumption.claim().holds(run.now())) {
+                if (!assumption.allows(run.now())) {
                     return Optional.of("round " + (r + 1) + " breaks the assumption \"" + assumption.name() + "\"");
                 }
             }

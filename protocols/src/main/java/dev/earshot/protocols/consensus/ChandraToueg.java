@@ -112,9 +112,7 @@ public final class ChandraToueg<V> extends CoordinatedProcess<V, V> {
     static final class Claims<V> implements Specification<ChandraToueg<V>> {
         @Override
         public void specify(Spec<ChandraToueg<V>> spec) {
-            spec.assume(
-                    "the coordinator hears of a majority in the first round",
-                    g -> g.forAll(p -> !p.collecting() || p.id() != p.coord() || 2 * g.heardCount(p) > g.n()));
+            spec.assume(PerRound.coordinatorHearsMajority(p -> p.coord())).in(ChandraToueg.Collect.class);
             spec.enforce(
                     "a majority is heard of in the first round", (p, heard) -> !p.collecting() || 2 * heard > p.n());
             spec.invariant(

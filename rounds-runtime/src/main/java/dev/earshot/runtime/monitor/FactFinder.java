@@ -60,7 +60,12 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
                 claims.put(name, predicate.claim());
             }
             claims.put(RunFacts.COORDINATOR, FactFinder::isCoordinatorHeard);
-            addAll(claims, protocol.spec().assumptions());
+            int round = kind;
+            addAll(
+                    claims,
+                    protocol.spec().assumptions().stream()
+                            .filter(it -> it.appliesIn(round))
+                            .toList());
             asked.add(claims);
         }
         for (GoodPhases<P> phases : protocol.spec().terminations()) {
@@ -82,11 +87,7 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
 
     /** Names the assumption or condition whose code throws. */
     private static <P> boolean holds(Assumption<P> condition, Global<P> hearing) {
-        return Evaluation.holds(
-                condition.name(),
-                condition.where(),
-                hearing.round(),
-                () -> condition.claim().holds(hearing));
+        return Evaluation.holds(condition.name(), condition.where(), hearing.round(), () -> condition.allows(hearing));
     }
 
     /**

@@ -126,12 +126,10 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
      */
     public static <P extends RoundProcess<?, ?>> boolean isAsked(
             Protocol<P> protocol, Claim<P> claim, int round, boolean stepped) {
-        if (claim instanceof Claim.OfState<P> state) {
-            int before = Math.floorMod(round - 1, protocol.rounds().size());
-            return state.after().isEmpty()
-                    || state.after().contains(protocol.rounds().get(before));
-        }
-        return claim.kind() != Claim.Kind.STEP || stepped;
+        int before = Math.floorMod(round - 1, protocol.rounds().size());
+        return (claim.after().isEmpty()
+                        || claim.after().contains(protocol.rounds().get(before)))
+                && (claim.kind() != Claim.Kind.STEP || stepped);
     }
 
     /** Whether the claim holds here; true where it is not asked. */
@@ -174,7 +172,6 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
 
     /** Whether the heard-of sets of the state satisfy every assumption of the specification. */
     public boolean assumed(Global<P> hearing) {
-        return protocol.spec().assumptions().stream()
-                .allMatch(assumption -> assumption.claim().holds(hearing));
+        return protocol.spec().assumptions().stream().allMatch(assumption -> assumption.allows(hearing));
     }
 }

@@ -113,10 +113,7 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
     private static <P extends RoundProcess<?, ?>> boolean assumed(List<Assumption<P>> conditions, Lockstep<P> run) {
         for (Assumption<P> condition : conditions) {
             if (!Evaluation.holds(
-                    condition.name(),
-                    condition.where(),
-                    run.round() - 1,
-                    () -> condition.claim().holds(run.before()))) {
+                    condition.name(), condition.where(), run.round() - 1, () -> condition.allows(run.before()))) {
                 return false;
             }
         }

@@ -64,7 +64,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         this.rounds = roundsOf(sample);
         this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);
-        this.spec = new Spec<>();
+        this.spec = new Spec<>(rounds);
         Optional<Specification<? super P>> chosen = specification.or(() -> nested(type));
         chosen.ifPresent(it -> ((Specification<P>) it).specify(spec));
         this.altered = spec.assumptions().stream()
@@ -73,9 +73,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
                         .filter(RoundPredicate::isAboutAltered)
                         .isPresent());
         for (Claim<P> claim : spec.claims()) {
-            if (claim instanceof Claim.OfState<P> state) {
-                state.after().forEach(this::indexOf);
-            }
+            claim.after().forEach(this::indexOf);
             Object code = claim instanceof Claim.OfPair<P> pair ? pair.claim() : ((Claim.OfState<P>) claim).claim();
             if (Content.changeable(code) != null) {
                 remembering.put(claim.name(), code);

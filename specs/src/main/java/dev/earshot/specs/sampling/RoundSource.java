@@ -22,17 +22,22 @@ final class RoundSource<P extends RoundProcess<?, ?>> {
     static final int TRIES = 200;
 
     private final List<Assumption<P>> conditions;
-    private final List<RoundPredicate<P>> proposals = new ArrayList<>();
 
     RoundSource(List<Assumption<P>> conditions) {
         this.conditions = conditions;
-        conditions.forEach(condition -> condition.named().ifPresent(proposals::add));
-        if (proposals.isEmpty()) {
-            proposals.add(PerRound.arbitrary());
-            if (!conditions.isEmpty()) {
-                proposals.add(PerRound.uniform());
+    }
+
+    private List<RoundPredicate<P>> proposals(int round) {
+        List<RoundPredicate<P>> named = new ArrayList<>();
+        for (Assumption<P> condition : conditions) {
+            if (condition.appliesIn(round)) {
+                condition.named().ifPresent(named::add);
             }
         }
+        if (!named.isEmpty()) {
+            return named;
+        }
+        return conditions.isEmpty() ? List.of(PerRound.arbitrary()) : List.of(PerRound.arbitrary(), PerRound.uniform());
     }
 
     /**
@@ -41,6 +46,7 @@ final class RoundSource<P extends RoundProcess<?, ?>> {
      * @param network alters messages of proposed sets, or none
      */
     Optional<HeardOfSets> next(GlobalState<P> now, RandomGenerator random, UnaryOperator<HeardOfSets> network) {
+        List<RoundPredicate<P>> proposals = proposals(now.round());
         for (int i = 0; i < TRIES; i++) {
             RoundPredicate<P> proposal = proposals.get(i % proposals.size());
             HeardOfSets sets = network.apply(proposal.sample(now, random));
@@ -61,10 +67,7 @@ final class RoundSource<P extends RoundProcess<?, ?>> {
                         && sets.altered().isEmpty();
                 if (!known
                         && !Evaluation.holds(
-                                condition.name(),
-                                condition.where(),
-                                now.round(),
-                                () -> condition.claim().holds(now))) {
+                                condition.name(), condition.where(), now.round(), () -> condition.allows(now))) {
                     return false;
                 }
             }

@@ -168,11 +168,7 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
         for (int r = 0; r < schedule.rounds().size() && !assumptions.isEmpty(); r++) {
             run.now().hearing(schedule.rounds().get(r));
             for (Assumption<P> assumption : assumptions) {
-                if (!Evaluation.holds(
-                        assumption.name(),
-                        assumption.where(),
-                        r,
-                        () -> assumption.claim().holds(run.now()))) {
+                if (!Evaluation.holds(assumption.name(), assumption.where(), r, () -> assumption.allows(run.now()))) {
                     return Optional.of("\"" + assumption.name() + "\" in round " + r);
                 }
             }

@@ -9,6 +9,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
+import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
@@ -175,7 +176,8 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
 
     List<StatedClaim> assumptions() {
         return spec.assumptions().stream()
-                .map(each -> condition(StatedClaim.Kind.ASSUMPTION, each, everyRound()))
+                .map(each -> condition(
+                        StatedClaim.Kind.ASSUMPTION, each, everyRound().filter(each::appliesIn)))
                 .toList();
     }
 
@@ -212,15 +214,15 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
     }
 
     private StatedClaim claim(Claim<P> claim) {
+        // a step is read at the start of its round, and asked at its end
+        int later = claim.kind() == Claim.Kind.STEP ? 1 : 0;
+        IntStream at = everyRound().filter(round -> ClaimWatch.isAsked(protocol, claim, round + later, true));
         if (claim instanceof Claim.OfState<P> state) {
             StatedClaim.Kind kind = switch (state.kind()) {
                 case INVARIANT -> StatedClaim.Kind.INVARIANT;
                 case REACHABLE -> StatedClaim.Kind.REACHABLE;
                 default -> StatedClaim.Kind.PROPERTY;
             };
-            IntStream at = state.after().isEmpty()
-                    ? everyRound()
-                    : state.after().stream().mapToInt(round -> (protocol.indexOf(round) + 1) % rounds);
             return stated(
                     kind,
                     StateClaim.class,
@@ -238,7 +240,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                     pair.claim(),
                     pair.name(),
                     pair.where(),
-                    everyRound(),
+                    at,
                     round -> List.of(now(round, true), after(round)));
         }
         StatedClaim.Kind kind = pair.kind() == Claim.Kind.INVARIANT
@@ -250,7 +252,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                 pair.claim(),
                 pair.name(),
                 pair.where(),
-                everyRound(),
+                at,
                 round -> List.of(start(), now(round, false)));
     }
 

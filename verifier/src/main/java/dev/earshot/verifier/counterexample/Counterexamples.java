@@ -349,7 +349,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         ClaimWatch<P> watch = new ClaimWatch<>(protocol);
         for (Assumption<P> assumption : protocol.spec().assumptions()) {
             Optional<Violation> violation =
-                    watch.check(assumption.name(), assumption.where(), assumption.claim(), hearing);
+                    watch.check(assumption.name(), assumption.where(), assumption::allows, hearing);
             if (violation.isPresent()) {
                 return violation;
             }

@@ -57,7 +57,7 @@ final class Statements {
                         .distinct()
                         .count()
                 == rounds.size();
-        if (haveNames && !invariant.speaksOfStart()) {
+        if (haveNames) {
             return head
                     + body
                     + IntStream.range(0, rounds.size())

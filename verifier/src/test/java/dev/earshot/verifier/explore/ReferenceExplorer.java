@@ -338,8 +338,7 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
         coordinated(phase, state.coordinator(), -1);
         place(state.locals(), round, earlier);
         GlobalState<P> before = global(earlier, round, aliveOf(state)).hearing(sets);
-        if (!setup.assumptions().stream()
-                .allMatch(assumption -> assumption.claim().holds(before))) {
+        if (!setup.assumptions().stream().allMatch(assumption -> assumption.allows(before))) {
             return;
         }
         assignments++;
@@ -415,6 +414,7 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
         for (Claim<P> claim : setup.claims()) {
             if (claim instanceof Claim.OfPair<P> pair
                     && claim.kind() == Claim.Kind.STEP
+                    && isAsked(claim, before.round() + 1)
                     && !pair.claim().holds(before, now)) {
                 depths.merge(claim.name(), depth, Math::min);
             }
@@ -431,12 +431,11 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
         for (Claim<P> claim : setup.claims()) {
             boolean reachable = claim.kind() == Claim.Kind.REACHABLE;
             boolean holds = !reachable;
+            if (!isAsked(claim, round)) {
+                continue;
+            }
             if (claim instanceof Claim.OfState<P> it) {
-                boolean here = it.after().isEmpty()
-                        || it.after().stream()
-                                .anyMatch(each ->
-                                        (setup.protocol().indexOf(each) + 1 - round) % setup.roundsPerPhase() == 0);
-                holds = here ? it.claim().holds(now) : holds;
+                holds = it.claim().holds(now);
             } else if (claim instanceof Claim.OfPair<P> it && claim.kind() != Claim.Kind.STEP) {
                 place(state.initials(), 0, first);
                 holds = it.claim().holds(global(first, 0, (1 << n) - 1), now);
@@ -465,5 +464,11 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
     /** The transitions to distinct successors of each state. */
     public long transitions() {
         return transitions;
+    }
+
+    private boolean isAsked(Claim<P> claim, int round) {
+        return claim.after().isEmpty()
+                || claim.after()
+                        .contains(setup.protocol().rounds().get(Math.floorMod(round - 1, setup.roundsPerPhase())));
     }
 }

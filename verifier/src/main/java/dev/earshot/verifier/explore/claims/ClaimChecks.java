@@ -192,10 +192,10 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
     private boolean holds(int claim, int[] state, int shift) {
         Claim<P> it = setup.claims().get(claim);
         int round = state[StateLayout.ROUND] + shift;
+        if (!ClaimWatch.isAsked(setup.protocol(), it, round, true)) {
+            return it.kind() != Claim.Kind.REACHABLE;
+        }
         if (it instanceof Claim.OfState<P> ofState) {
-            if (!ClaimWatch.isAsked(setup.protocol(), it, round, true)) {
-                return it.kind() != Claim.Kind.REACHABLE;
-            }
             return holds(ofState.name(), ofState.where(), ofState.claim(), state, shift);
         }
         PairClaim<P> pair = ((Claim.OfPair<P>) it).claim();
@@ -323,6 +323,9 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
     private boolean holds(int claim, int[] from, int[] to, Expander<P> expander, int shift) {
         Claim.OfPair<P> it = (Claim.OfPair<P>) setup.claims().get(claim);
         int round = from[StateLayout.ROUND] + shift;
+        if (!ClaimWatch.isAsked(setup.protocol(), it, round + 1, true)) {
+            return true;
+        }
         pool.coordinated(
                 rounds.phase(round),
                 layout.coordinatorOf(from),

@@ -100,7 +100,9 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
     public List<Product> of(int[] state) {
         List<Product> products = everything;
         for (Assumption<P> condition : conditions) {
-            products = both(products, of(condition, state));
+            if (condition.appliesIn(state[StateLayout.ROUND])) {
+                products = both(products, of(condition, state));
+            }
         }
         return products;
     }
