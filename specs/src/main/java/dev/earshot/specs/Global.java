@@ -76,7 +76,8 @@ public interface Global<P> {
 
     /**
      * Whether p was heard of by every process in every earlier round: it is in the kernel of each. True of all before
-     * round 0. A process that is not alive may have crashed; it goes on stepping on what it hears.
+     * round 0. A process that is not alive may have crashed; it goes on stepping on what it hears. Where messages may be
+     * altered, p was <em>safely</em> heard of by all: it has neither crashed nor lied.
      */
     boolean alive(P p);
 }

@@ -101,6 +101,15 @@ public final class HeardOfSets {
         return kernel;
     }
 
+    /** SK of this round: the processes that everybody safely hears of. It is the kernel where no message is altered. */
+    public PidSet safeKernel() {
+        PidSet kernel = kernel();
+        for (Altered one : altered) {
+            kernel = kernel.without(one.sender());
+        }
+        return kernel;
+    }
+
     /** The number of pairs (p, q) in which p does not hear of q. */
     public int missing() {
         int missing = n() * n();

@@ -63,12 +63,14 @@ public interface RoundPredicate<P> {
             UNIFORM,
             /** Any two processes hear of a common one, and each of some. */
             MEETING,
-            /** All hear at least of one set of the least size that the predicate allows, whichever that is. */
+            /** All hear at least of one set of the least size that the predicate allows, whichever that is; safely, if it is about altered messages. */
             KERNEL,
             /** The same, the set being one of processes alive. */
             KERNEL_ALIVE,
             /** The same, and nobody hears of a process that is not alive. */
             ONLY_ALIVE,
+            /** Any sets; only messages of one set of senders may be altered, of the greatest size that it allows. */
+            LIARS,
             /** Anything. */
             ANY
         }

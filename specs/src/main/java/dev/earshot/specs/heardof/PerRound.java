@@ -255,7 +255,7 @@ public final class PerRound {
     }
 
     /** The largest n - f of the processes, at least 0. */
-    private static <P> int allBut(String name, IntTerm<P> f, Global<P> g) {
+    static <P> int allBut(String name, IntTerm<P> f, Global<P> g) {
         int least = 0;
         for (int p = 0; p < g.n(); p++) {
             least = Math.max(least, allBut(name, f, g, Pid.of(p)));
@@ -283,7 +283,7 @@ public final class PerRound {
     }
 
     /** The processes that stay alive in this round, at least n - f; in every other round all do. */
-    private static <P> PidSet surviving(String name, IntTerm<P> f, Global<P> g, Draw draw) {
+    static <P> PidSet surviving(String name, IntTerm<P> f, Global<P> g, Draw draw) {
         PidSet alive = alive(g);
         int least = allBut(name, f, g);
         if (alive.size() < least) {

@@ -1,8 +1,10 @@
 package dev.earshot.specs.heardof;
 
 import dev.earshot.specs.Global;
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.IntTerm;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundPredicate.HeardOfForm;
@@ -66,10 +68,61 @@ public final class ValueFaults {
                 true);
     }
 
+    /**
+     * In each round at most f senders have messages altered, to each receiver in another way if they like; any message may be lost. The
+     * liars may be others in each round, so this covers f Byzantine processes in an asynchronous network.
+     */
+    public static <P extends RoundProcess<?, ?>> RoundPredicate<P> atMostLiars(IntTerm<P> f) {
+        String name = "at-most-liars(f)";
+        return new Named<>(
+                name,
+                BIELY,
+                HeardOfForm.of(Shape.LIARS, DependsOn.HEARD_OF_SETS, f),
+                g -> g.forAll(p -> g.count(q -> g.exists(r -> g.heard(r, q) && !g.safelyHeard(r, q))) <= f.of(p)),
+                (g, draw) -> draw.each(p -> {
+                    notNegative(name, f, g, Pid.of(p));
+                    return draw.atLeast(0);
+                }),
+                true);
+    }
+
+    /** At least n - f processes are safely heard of by all in this round: |SK(r)| &gt;= n - f. They may be others in each round. */
+    public static <P extends RoundProcess<?, ?>> RoundPredicate<P> safeKernelOfAllBut(IntTerm<P> f) {
+        String name = "safe-kernel-of-all-but(f)";
+        return new Named<>(
+                name,
+                BIELY,
+                HeardOfForm.of(Shape.KERNEL, DependsOn.HEARD_OF_SETS, f),
+                g -> g.forAll(p -> g.count(q -> g.forAll(r -> g.safelyHeard(r, q))) + f.of(p) >= g.n()),
+                (g, draw) -> around(draw.atLeast(PerRound.allBut(name, f, g)), draw),
+                true);
+    }
+
+    /**
+     * At most f processes are Byzantine, in rounds without timing faults: at least n - f are safely heard of by all in every round so
+     * far. These are the ones that are {@linkplain Global#alive alive}.
+     */
+    public static <P extends RoundProcess<?, ?>> RoundPredicate<P> synchronousByzantine(IntTerm<P> f) {
+        String name = "synchronous-byzantine(f)";
+        return new Named<>(
+                name,
+                BIELY,
+                HeardOfForm.of(Shape.KERNEL_ALIVE, DependsOn.ALIVE, f),
+                g -> g.forAll(p -> g.count(q -> g.alive(q) && g.forAll(r -> g.safelyHeard(r, q))) + f.of(p) >= g.n()),
+                (g, draw) -> around(PerRound.surviving(name, f, g, draw), draw),
+                true);
+    }
+
+    private static HeardOfSets around(PidSet kernel, Draw draw) {
+        return draw.each(p -> draw.between(kernel, PidSet.all(draw.n()), 0));
+    }
+
     private static <P> void notNegative(String name, IntTerm<P> alpha, Global<P> g, Pid p) {
         int most = alpha.of(g.at(p));
         if (most < 0) {
-            throw new ProtocolException(name + ": nothing satisfies it for alpha = " + most + "; alpha >= 0");
+            String number = name.substring(name.indexOf('(') + 1, name.length() - 1);
+            throw new ProtocolException(
+                    name + ": nothing satisfies it for " + number + " = " + most + "; " + number + " >= 0");
         }
     }
 }

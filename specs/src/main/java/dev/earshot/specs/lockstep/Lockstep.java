@@ -175,7 +175,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
             update(p, heardOf);
         }
         round++;
-        alive = alive.and(heardOf.kernel());
+        alive = alive.and(heardOf.safeKernel());
         now.at(round, alive);
     }
 

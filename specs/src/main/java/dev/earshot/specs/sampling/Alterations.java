@@ -39,10 +39,11 @@ final class Alterations<P extends RoundProcess<?, ?>> {
         List<Object> domain = possible(run);
         Object common = random.nextBoolean() ? domain.get(random.nextInt(domain.size())) : null;
         int most = random.nextInt(n + 1);
+        PidSet liars = liars(run, heard, random);
         List<HeardOfSets.Altered> altered = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             Pid receiver = Pid.of(p);
-            PidSet left = heard.of(receiver);
+            PidSet left = heard.of(receiver).and(liars);
             for (int count = random.nextInt(Math.min(most, left.size()) + 1); count > 0; count--) {
                 Pid sender = drawn(left, random);
                 left = left.without(sender);
@@ -55,6 +56,20 @@ final class Alterations<P extends RoundProcess<?, ?>> {
             }
         }
         return altered.isEmpty() ? heard : heard.altering(altered);
+    }
+
+    /** Whose messages are altered: anybody's, those of the processes that are faulty anyway, or those of a few. */
+    private PidSet liars(Lockstep<P> run, HeardOfSets heard, RandomGenerator random) {
+        PidSet all = PidSet.all(n);
+        int manner = random.nextInt(3);
+        if (manner < 2) {
+            return manner == 0 ? all : all.minus(run.now().alive().and(heard.kernel()));
+        }
+        PidSet few = PidSet.empty();
+        do {
+            few = few.with(drawn(all, random));
+        } while (random.nextBoolean());
+        return few;
     }
 
     /** What messages of the round are tried to say: what can be made up, and what is sent besides. */

@@ -74,7 +74,7 @@ public final class Culprits {
         PidSet alive =
                 schedule.start().map(dev.earshot.specs.lockstep.Moment::alive).orElseGet(() -> PidSet.all(n));
         for (HeardOfSets heard : schedule.rounds().subList(0, at)) {
-            alive = alive.and(heard.kernel());
+            alive = alive.and(heard.safeKernel());
         }
         Map<Moment, List<List<Object>>> states = new EnumMap<>(Moment.class);
         states.put(

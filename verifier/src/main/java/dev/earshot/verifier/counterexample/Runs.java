@@ -167,7 +167,8 @@ public final class Runs {
             int index = round % system.rounds().size();
             List<Labelled> relation = premises.environment(index);
             relation.add(premises.relationOf(index));
-            relation.add(new Labelled("who stays alive", Vocabulary.aliveStep()));
+            relation.add(new Labelled(
+                    "who stays alive", Vocabulary.aliveStep(system.rounds().get(index))));
             if (round < knownDefined) {
                 for (Definedness each : system.rounds().get(index).defined()) {
                     relation.add(new Labelled(each.what(), each.closed()));

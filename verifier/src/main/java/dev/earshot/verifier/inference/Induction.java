@@ -72,9 +72,6 @@ final class Induction {
         Premises premises = new Premises(system);
         background.add(premises.initialState());
         background.addAll(premises.given());
-        if (system.speaksOf(Vocabulary.ALIVE)) {
-            background.add(new Labelled("who stays alive", Vocabulary.aliveStep()));
-        }
         steps.add(situation(START, premises.constants()));
         system.rounds().forEach(round -> steps.add(situation(round.index(), premises.stepping(round.index()))));
         for (Obligation obligation : Obligations.of(system)) {

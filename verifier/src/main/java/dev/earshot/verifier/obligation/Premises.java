@@ -1,6 +1,5 @@
 package dev.earshot.verifier.obligation;
 
-import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
@@ -121,8 +120,8 @@ public final class Premises {
     public List<Labelled> stepping(int round) {
         List<Labelled> premises = receiving(round);
         premises.add(relationOf(round));
-        if (mentions(premises, Vocabulary.ALIVE)) {
-            premises.add(new Labelled("who stays alive", Vocabulary.aliveStep()));
+        if (system.speaksOf(Vocabulary.ALIVE) || system.speaksOf(Vocabulary.ALIVE_AFTER)) {
+            premises.add(new Labelled("who stays alive", Vocabulary.aliveStep(relation(round))));
         }
         return premises;
     }
@@ -150,11 +149,6 @@ public final class Premises {
 
     private static boolean speaksOfStart(Term term) {
         return Rewriting.functions(term).stream().anyMatch(function -> function.role() == Role.INITIAL);
-    }
-
-    private static boolean mentions(List<Labelled> premises, Function function) {
-        return premises.stream()
-                .anyMatch(it -> Rewriting.functions(it.formula()).contains(function));
     }
 
     /** The invariants, those about null references first. */

@@ -56,11 +56,12 @@ public final class Vocabulary {
         return Terms.apply(PHASE);
     }
 
-    /** What a round does to {@code alive}: who is heard of by all stays alive. */
-    public static Term aliveStep() {
+    /** What a round does to {@code alive}: who is safely heard of by all stays alive. */
+    public static Term aliveStep(RoundRelation round) {
         Var p = Var.fresh("p", Sort.PID);
         Var q = Var.fresh("q", Sort.PID);
-        Term stays = Terms.and(Terms.apply(ALIVE, p), Terms.forAll(q, heard(q, p)));
+        Term stays = Terms.and(
+                Terms.apply(ALIVE, p), Terms.forAll(q, round.arrival().isPresent() ? safelyHeard(q, p) : heard(q, p)));
         return Terms.forAll(p, Terms.eq(Terms.apply(ALIVE_AFTER, p), stays));
     }
 

@@ -66,7 +66,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
         GlobalState<P> hearing = global(Moment.NOW, world.round(), world.alive, world.heardOf());
         GlobalState<P> start = global(Moment.INITIAL, 0, PidSet.all(world.n), null);
         GlobalState<P> after = global(
-                Moment.AFTER, world.round() + 1, world.alive.and(world.heardOf().kernel()), null);
+                Moment.AFTER, world.round() + 1, world.alive.and(world.heardOf().safeKernel()), null);
         for (int i = 0; i < system.claims().size(); i++) {
             StatedClaim read = system.claims().get(i);
             Claim<P> stated = spec.claims().get(i);

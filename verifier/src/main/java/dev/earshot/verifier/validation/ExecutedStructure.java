@@ -89,7 +89,7 @@ public final class ExecutedStructure implements Codec.Filling {
             Value process = new Value.Process(executed.coordinators().of(k).index());
             builder.set(Vocabulary.COORDINATOR, List.of(new Value.Int(k)), process);
         }
-        PidSet kernel = executed.hearing().kernel();
+        PidSet kernel = executed.hearing().safeKernel();
         for (int p = 0; p < n(); p++) {
             Value process = new Value.Process(p);
             boolean lives = executed.alive().contains(p);

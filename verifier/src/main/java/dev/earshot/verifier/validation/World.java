@@ -410,7 +410,7 @@ final class World implements Codec.Filling {
         builder.otherwise(Vocabulary.COORDINATOR, new Value.Process(otherCoordinator));
         coordinators.forEach((number, process) ->
                 builder.set(Vocabulary.COORDINATOR, List.of(new Value.Int(number)), new Value.Process(process)));
-        PidSet kernel = heardOf.kernel();
+        PidSet kernel = heardOf.safeKernel();
         for (int p = 0; p < n; p++) {
             Value process = new Value.Process(p);
             boolean lives = alive.contains(p);

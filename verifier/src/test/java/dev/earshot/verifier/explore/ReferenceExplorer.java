@@ -350,7 +350,7 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
                 continue;
             }
             place(move, round + 1, hosts);
-            int alive = aliveOf(state) & (int) sets.kernel().bits();
+            int alive = aliveOf(state) & (int) sets.safeKernel().bits();
             for (int c = 0; c < (chooses ? n : 1); c++) {
                 int coordinator = chooses ? c : state.coordinator();
                 coordinated(phase, state.coordinator(), chooses ? c : -1);

@@ -165,7 +165,7 @@ public final class Expander<P extends RoundProcess<?, ?>> {
                     most = mask;
                 }
             }
-            choices[p] = new Moves(new int[] {LocalStep.FAILED}, new int[] {most});
+            choices[p] = new Moves(new int[] {LocalStep.FAILED}, new int[] {most}, new int[] {most});
             taken[p] = 0;
         }
     }
@@ -212,7 +212,13 @@ public final class Expander<P extends RoundProcess<?, ?>> {
                         new LocalMoves.Situation(round, rotatingOr(coordinator), named ? p : 0, local, inbound[p]);
                 choices[p] = product.altered() == null
                         ? locals.of(at, product.allowed()[p], detail, layout.aliveOf(state))
-                        : locals.ofAltered(at, product.allowed()[p], product.altered(), detail, layout.aliveOf(state));
+                        : locals.ofAltered(
+                                at,
+                                product.allowed()[p],
+                                product.altered(),
+                                product.honest(),
+                                detail,
+                                layout.alive() < 0 ? 0 : layout.aliveOf(state));
             }
             if (choices[p].size() == 0) {
                 return;
@@ -243,7 +249,7 @@ public final class Expander<P extends RoundProcess<?, ?>> {
                 int next = choices[p].next()[taken[p]];
                 failed |= next == LocalStep.FAILED;
                 successor[layout.locals() + p] = Math.max(0, next);
-                kernel &= choices[p].heard()[taken[p]];
+                kernel &= choices[p].safe()[taken[p]];
             }
             changed = 0;
             emit(failed, kernel, sink);
@@ -265,7 +271,7 @@ public final class Expander<P extends RoundProcess<?, ?>> {
             boolean fails = mine.next()[i] == LocalStep.FAILED;
             successor[layout.locals() + p] = fails ? 0 : mine.next()[i];
             changed = Math.min(changed, layout.locals() + p);
-            combine(p + 1, failed || fails, kernel & mine.heard()[i], meeting, sink);
+            combine(p + 1, failed || fails, kernel & mine.safe()[i], meeting, sink);
         }
     }
 
@@ -334,8 +340,12 @@ public final class Expander<P extends RoundProcess<?, ?>> {
         return actual;
     }
 
-    /**
-     * By process, the local state in which it ends the round given last, {@link LocalStep#FAILED} where its update throws; null if
+    /** The senders whose messages the process received altered in the successor given last. */
+    public int altered(int p) {
+        return choices[p].heard()[taken[p]] & ~choices[p].safe()[taken[p]];
+    }
+
+    /** * By process, the local state in which it ends the round given last, {@link LocalStep#FAILED} where its update throws; null if
      * a send does, so that nobody moves.
      */
     public int[] moved() {
@@ -347,15 +357,18 @@ public final class Expander<P extends RoundProcess<?, ?>> {
         return moved;
     }
 
-    /** With what the process moves from this global state to that local one: as few altered messages as can be. */
-    public LocalMoves.Cause cause(int[] from, int[] heard, int p, int next) {
+    /** With what the process moves from this global state to that local one, the messages of these senders being altered. */
+    public LocalMoves.Cause cause(int[] from, int[] heard, int altered, int p, int next) {
         int round = from[StateLayout.ROUND];
         int coordinator = rotatingOr(layout.coordinatorOf(from));
         int[] mailbox = new int[n];
         for (int q = 0; q < n; q++) {
             mailbox[q] = (heard[p] >>> q & 1) == 0 ? 0 : step.send(round, coordinator, q, from[layout.locals() + q])[p];
         }
-        return locals.cause(new LocalMoves.Situation(round, coordinator, p, from[layout.locals() + p], mailbox), next)
+        return locals.cause(
+                        new LocalMoves.Situation(round, coordinator, p, from[layout.locals() + p], mailbox),
+                        altered,
+                        next)
                 .orElseThrow(() -> {
                     plan.refuseDoubtful("p" + p + " moved from a state to another in round " + round
                             + ", and not in the same state and on the same messages again");

@@ -80,7 +80,7 @@ final class FormProducts {
     private Product allOf(MaskSet sets, int[] altered) {
         MaskSet[] allowed = new MaskSet[n];
         Arrays.fill(allowed, sets);
-        return new Product(allowed, false, altered);
+        return new Product(allowed, false, altered, 0);
     }
 
     /** All hear of one set that the predicate accepts. */
@@ -132,7 +132,22 @@ final class FormProducts {
         for (int size = 0; size <= n && products.isEmpty(); size++) {
             for (int kernel = 0; kernel < 1 << n; kernel++) {
                 if (Integer.bitCount(kernel) == size && (kernel & ~candidates) == 0 && holdsOfAll(kernel)) {
-                    products.add(allOf(MaskSet.between(n, kernel, (1 << n) - 1 & ~heardAtMost, -1), null));
+                    Product heard = allOf(MaskSet.between(n, kernel, (1 << n) - 1 & ~heardAtMost, -1), null);
+                    products.add(isAboutAltered ? Product.trusting(heard.allowed(), kernel) : heard);
+                }
+            }
+        }
+        return products;
+    }
+
+    /** Some set of the greatest size that the predicate accepts may lie, and nobody else. */
+    List<Product> liars() {
+        int everybody = (1 << n) - 1;
+        List<Product> products = new ArrayList<>();
+        for (int size = n; size >= 0 && products.isEmpty(); size--) {
+            for (int liars = 0; liars <= everybody; liars++) {
+                if (Integer.bitCount(liars) == size && run.holds(all(everybody), all(liars))) {
+                    products.add(Product.trusting(new MaskSet[n], everybody & ~liars));
                 }
             }
         }

@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.stream.IntStream;
 
 /**
  * The heard-of assignments that conditions allow in a state, as few products of sets. One per thread.
@@ -78,7 +77,8 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
         this.protocol = plan.setup().protocol();
         this.lazy = new LazyHearing(n);
         this.values = ValueSymmetry.of(plan, plan.layout());
-        this.everything = List.of(new Product(new MaskSet[n], false, protocol.isAltered() ? anyNumber(n) : null));
+        this.everything = List.of(
+                protocol.isAltered() ? Product.trusting(new MaskSet[n], 0) : new Product(new MaskSet[n], false));
         for (Assumption<P> condition : conditions) {
             if (isAboutAltered(condition) && !protocol.isAltered()) {
                 throw new ProtocolException("condition \"" + condition.name() + "\" at " + condition.where()
@@ -89,11 +89,6 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
         if (!conditions.isEmpty() && n > MaskSet.LARGEST_N) {
             throw new BeyondLimits("n = " + n + " with an assumption; at most " + MaskSet.LARGEST_N + " processes");
         }
-    }
-
-    /** Any of the messages that are heard. */
-    private static int[] anyNumber(int n) {
-        return IntStream.rangeClosed(0, n).toArray();
     }
 
     /** The products that together are the allowed assignments; they may overlap. Empty if there is none. */
@@ -219,6 +214,7 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
                     case KERNEL -> products.kernels((1 << n) - 1, (1 << n) - 1);
                     case KERNEL_ALIVE -> products.kernels(alive(state), (1 << n) - 1);
                     case ONLY_ALIVE -> products.kernels(alive(state), alive(state));
+                    case LIARS -> products.liars();
                     case ANY -> listed(condition, state);
                 });
     }
@@ -333,7 +329,10 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
                 }
                 if (possible) {
                     products.add(new Product(
-                            allowed, one.meeting() || other.meeting(), fewer(one.altered(), other.altered())));
+                            allowed,
+                            one.meeting() || other.meeting(),
+                            fewer(one.altered(), other.altered()),
+                            one.honest() | other.honest()));
                 }
             }
         }

@@ -45,7 +45,7 @@ final class KernelLayers {
             for (int i = 0; i < choices[p].size(); i++) {
                 int heard = choices[p].heard()[i];
                 int received = entry.received() + Integer.bitCount(heard);
-                key[0] = entry.kernel() & heard;
+                key[0] = entry.kernel() & choices[p].safe()[i];
                 key[p + 1] = choices[p].next()[i] + 1;
                 int added = keys.add(key);
                 if (added >= 0 || received > next.get(~added).received()) {

@@ -24,10 +24,11 @@ public final class Schedules<P extends RoundProcess<?, ?>> {
      * One round.
      *
      * @param heard by process, whom it hears of
+     * @param altered by process, whose messages it receives altered
      * @param moved the local states it leads to, {@link LocalStep#FAILED} where an update throws; null if a send does
      * @param names at index p the name that p has in the next state
      */
-    public record Move(int[] heard, int[] moved, int[] names) {}
+    public record Move(int[] heard, int[] altered, int[] moved, int[] names) {}
 
     private final SearchSpace<P> plan;
     private final LocalStep<P> step;
@@ -71,7 +72,8 @@ public final class Schedules<P extends RoundProcess<?, ?>> {
                 Pid receiver = Pid.of(p);
                 sets.add(PidSet.ofBits(Symmetry.renameSet(move.heard()[places[p]], originals)));
                 if (move.moved() != null) {
-                    LocalMoves.Cause cause = expander.cause(state, move.heard(), places[p], move.moved()[places[p]]);
+                    LocalMoves.Cause cause = expander.cause(
+                            state, move.heard(), move.altered()[places[p]], places[p], move.moved()[places[p]]);
                     for (boolean outcome : cause.tosses()) {
                         coins.add(new Toss(r, receiver, outcome));
                     }

@@ -254,6 +254,7 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
         int n = plan.setup().n();
         int[] best = new int[n];
         int[] moved = new int[n];
+        int[] altered = new int[n];
         int[] received = {-1};
         expander.expand(state, hearings.get(edge.label() + 1).of(state), new Expander.Sink() {
             @Override
@@ -265,6 +266,7 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
                 if (messages > received[0] && number(successor, edge.from()) == edge.to()) {
                     received[0] = messages;
                     System.arraycopy(successor, plan.layout().locals(), moved, 0, n);
+                    Arrays.setAll(altered, expander::altered);
                     Arrays.setAll(best, expander::heard);
                 }
             }
@@ -278,7 +280,7 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
             plan.refuseDoubtful("a round led from one state to another, and not when it was run again");
             throw new AssertionError("no round leads from state " + edge.from() + " to " + edge.to());
         }
-        return new Schedules.Move(best, moved, Schedules.identity(n));
+        return new Schedules.Move(best, altered, moved, Schedules.identity(n));
     }
 
     private List<String> notes() {

@@ -321,7 +321,7 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
             heard[p] = expander.heard(p);
         }
         for (int p = 0; p < n && successor != null; p++) {
-            for (boolean outcome : expander.cause(state, heard, p, successor[layout.locals() + p])
+            for (boolean outcome : expander.cause(state, heard, 0, p, successor[layout.locals() + p])
                     .tosses()) {
                 coins.add(new Toss(state[StateLayout.ROUND], Pid.of(p), outcome));
             }

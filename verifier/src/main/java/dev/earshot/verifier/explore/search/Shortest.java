@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Finds, among the runs with a given number of rounds that end in a goal, one with the fewest missing messages, and
@@ -187,7 +188,10 @@ public final class Shortest<P extends RoundProcess<?, ?>> {
         for (int p = 0; p < n; p++) {
             heard[p] = expander.heard(p);
         }
-        return new Step(fromIndex, new Schedules.Move(heard, moved, names));
+        return new Step(
+                fromIndex,
+                new Schedules.Move(
+                        heard, IntStream.range(0, n).map(expander::altered).toArray(), moved, names));
     }
 
     /** Follows the best round back to an initial state. */

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore.state;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Some of the transmissions of one round: each process hears of any of its sets, whatever the others hear.
@@ -8,11 +9,18 @@ import java.util.Arrays;
  * @param allowed by process, the sets it may hear of; null for all sets
  * @param meeting whether, besides, any two heard-of sets have a common member, and none is empty
  * @param altered by the size of a heard-of set, how many of its messages may arrive altered; null where none is
+ * @param honest as bits, the senders whose messages are never among the altered ones
  */
-public record Product(MaskSet[] allowed, boolean meeting, int[] altered) {
+public record Product(MaskSet[] allowed, boolean meeting, int[] altered, int honest) {
+    /** One in which any message may be altered but those of the honest senders. */
+    public static Product trusting(MaskSet[] allowed, int honest) {
+        return new Product(
+                allowed, false, IntStream.rangeClosed(0, allowed.length).toArray(), honest);
+    }
+
     /** One in which messages arrive as they were sent. */
     public Product(MaskSet[] allowed, boolean meeting) {
-        this(allowed, meeting, null);
+        this(allowed, meeting, null, 0);
     }
 
     /** The same, with null for all sets. */
@@ -24,7 +32,7 @@ public record Product(MaskSet[] allowed, boolean meeting, int[] altered) {
                 simple[p] = null;
             }
         }
-        return new Product(simple, meeting, altered);
+        return new Product(simple, meeting, altered, honest);
     }
 
     /** The set of which all hear, where it is the only one and no message is altered; else -1. */
@@ -60,7 +68,7 @@ public record Product(MaskSet[] allowed, boolean meeting, int[] altered) {
     public boolean contains(int[] heard, int[] alteredMembers) {
         for (int p = 0; p < heard.length; p++) {
             int most = altered == null ? 0 : altered[Integer.bitCount(heard[p])];
-            if (Integer.bitCount(alteredMembers[p]) > most) {
+            if (Integer.bitCount(alteredMembers[p]) > most || (alteredMembers[p] & honest) != 0) {
                 return false;
             }
         }
@@ -84,6 +92,7 @@ public record Product(MaskSet[] allowed, boolean meeting, int[] altered) {
     public boolean equals(Object other) {
         return other instanceof Product product
                 && meeting == product.meeting
+                && honest == product.honest
                 && Arrays.equals(allowed, product.allowed)
                 && Arrays.equals(altered, product.altered);
     }

@@ -24,14 +24,15 @@ final class AlteredMessages<P extends RoundProcess<?, ?>> {
      * Gives what can be received with some messages altered, in the mailbox itself, which is afterwards as it was.
      *
      * @param most the largest number altered; at least one is
+     * @param honest as bits, the senders whose messages stay as they are
      * @throws BeyondLimits if not all messages of the round can be listed
      */
-    void each(int round, int[] mailbox, int most, Runnable received) {
+    void each(int round, int[] mailbox, int most, int honest, Runnable received) {
         int[] others = of(round);
         for (int q = 0; q < mailbox.length && most > 0; q++) {
             requireListed(round, mailbox[q], others);
         }
-        each(others, mailbox, 0, most, received);
+        each(others, mailbox, 0, most, honest, received);
     }
 
     /** What is sent others could receive in place of theirs, so a list without it is not complete. */
@@ -43,14 +44,14 @@ final class AlteredMessages<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private static void each(int[] others, int[] mailbox, int from, int most, Runnable received) {
+    private static void each(int[] others, int[] mailbox, int from, int most, int honest, Runnable received) {
         for (int q = from; q < mailbox.length && most > 0; q++) {
             int sent = mailbox[q];
-            for (int message : sent == 0 ? new int[0] : others) {
+            for (int message : sent == 0 || (honest >>> q & 1) == 1 ? new int[0] : others) {
                 if (message != sent) {
                     mailbox[q] = message;
                     received.run();
-                    each(others, mailbox, q + 1, most - 1, received);
+                    each(others, mailbox, q + 1, most - 1, honest, received);
                 }
             }
             mailbox[q] = sent;

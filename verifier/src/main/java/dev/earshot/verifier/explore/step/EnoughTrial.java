@@ -172,7 +172,7 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
                 }
                 ask(host);
                 if (protocol.isAltered()) {
-                    alterations.each(key[0], received, n, () -> ask(host));
+                    alterations.each(key[0], received, n, 0, () -> ask(host));
                 }
             }
             if (heard == 0) {

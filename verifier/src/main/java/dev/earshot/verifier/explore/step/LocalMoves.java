@@ -84,9 +84,10 @@ public final class LocalMoves<P extends RoundProcess<?, ?>> {
      * The choices where messages may be altered.
      *
      * @param altered by the size of a heard-of set, how many of its messages
+     * @param honest as bits, the senders whose messages are not among them
      */
-    public Moves ofAltered(Situation at, MaskSet allowed, int[] altered, Detail detail, int alive) {
-        Object both = Arrays.asList(allowed, IntBuffer.wrap(altered));
+    public Moves ofAltered(Situation at, MaskSet allowed, int[] altered, int honest, Detail detail, int alive) {
+        Object both = Arrays.asList(allowed, IntBuffer.wrap(altered), honest);
         int constraint = constraintIds.computeIfAbsent(both, it -> constraintIds.size() + 1);
         int added = lookUp(at, constraint, detail, alive);
         if (added < 0) {
@@ -98,7 +99,11 @@ public final class LocalMoves<P extends RoundProcess<?, ?>> {
             int set = heard;
             hear(at, set, detail, alive);
             alterations.each(
-                    at.round(), mailbox, altered[Integer.bitCount(heard)], () -> receive(at, set, detail, alive));
+                    at.round(),
+                    mailbox,
+                    altered[Integer.bitCount(heard)],
+                    honest,
+                    () -> receive(at, set, detail, alive));
         }
         return keep();
     }
@@ -132,20 +137,29 @@ public final class LocalMoves<P extends RoundProcess<?, ?>> {
      * With what a process moves to that state when it hears of all that send in the situation, if it can.
      *
      * @param at what it is sent by those of which it hears
+     * @param altered as bits, the senders whose messages arrive altered
      */
-    public Optional<Cause> cause(Situation at, int next) {
-        Optional<Cause> found = tosses(at, at.inbound(), next);
-        int[] received = at.inbound().clone();
-        for (int most = 1; found.isEmpty() && isAltered && most <= n; most++) {
-            List<Cause> causes = new ArrayList<>();
-            alterations.each(at.round(), received, most, () -> {
-                if (causes.isEmpty()) {
-                    tosses(at, received, next).ifPresent(causes::add);
-                }
-            });
-            found = causes.stream().findFirst();
+    public Optional<Cause> cause(Situation at, int altered, int next) {
+        if (altered == 0) {
+            return tosses(at, at.inbound(), next);
         }
-        return found;
+        int[] received = at.inbound().clone();
+        List<Cause> causes = new ArrayList<>();
+        alterations.each(at.round(), received, n, ~altered, () -> {
+            if (causes.isEmpty() && differing(at, received) == altered) {
+                tosses(at, received, next).ifPresent(causes::add);
+            }
+        });
+        return causes.stream().findFirst();
+    }
+
+    /** As bits, the senders of which something else is received than they sent. */
+    private int differing(Situation at, int[] received) {
+        int senders = 0;
+        for (int q = 0; q < n; q++) {
+            senders |= received[q] == at.inbound()[q] ? 0 : 1 << q;
+        }
+        return senders;
     }
 
     private Optional<Cause> tosses(Situation at, int[] received, int next) {
@@ -245,7 +259,7 @@ public final class LocalMoves<P extends RoundProcess<?, ?>> {
         key[3] = at.local();
         key[4] = constraint;
         key[5] = detail.ordinal();
-        key[6] = detail == Detail.ALIVE ? alive : 0;
+        key[6] = detail == Detail.ALIVE || detail == Detail.SET && isAltered ? alive : 0;
         System.arraycopy(at.inbound(), 0, key, 7, n);
         return keys.add(key);
     }
@@ -276,54 +290,42 @@ public final class LocalMoves<P extends RoundProcess<?, ?>> {
         if (check != null) {
             check.check(at, mailbox, outcome);
         }
+        int safe = isAltered ? heard & ~differing(at, mailbox) : heard;
         if (outcome >= LocalStep.FAILED) {
-            note(outcome, heard, detail, alive);
+            note(outcome, heard, safe, detail, alive);
         } else {
             for (int each : step.all(outcome)) {
-                note(each, heard, detail, alive);
+                note(each, heard, safe, detail, alive);
             }
         }
     }
 
     /** Keeps a heard-of set and what it leads to, unless another stands for it. */
-    private void note(int next, int heard, Detail detail, int alive) {
+    private void note(int next, int heard, int safe, Detail detail, int alive) {
         for (int i = found.size() - 1; i >= 0; i--) {
             int[] other = found.get(i);
             if (other[0] != next) {
                 continue;
             }
-            switch (detail) {
-                case STATE -> {
-                    if (better(heard, other[1])) {
-                        other[1] = heard;
-                    }
-                    return;
+            boolean sameAlive = ((safe ^ other[2]) & alive) == 0;
+            boolean isAlike = switch (detail) {
+                case STATE -> true;
+                case ALIVE -> sameAlive;
+                case LARGEST -> (heard & ~other[1]) == 0;
+                case SET -> heard == other[1] && sameAlive;
+            };
+            if (isAlike) {
+                if (heard == other[1] ? Integer.bitCount(safe) > Integer.bitCount(other[2]) : better(heard, other[1])) {
+                    other[1] = heard;
+                    other[2] = safe;
                 }
-                case ALIVE -> {
-                    if (((heard ^ other[1]) & alive) == 0) {
-                        if (better(heard, other[1])) {
-                            other[1] = heard;
-                        }
-                        return;
-                    }
-                }
-                case LARGEST -> {
-                    if ((heard & ~other[1]) == 0) {
-                        return;
-                    }
-                    if ((other[1] & ~heard) == 0) {
-                        found.remove(i);
-                    }
-                }
-                case SET -> {
-                    if (heard == other[1]) {
-                        // with other messages altered
-                        return;
-                    }
-                }
+                return;
+            }
+            if (detail == Detail.LARGEST && (other[1] & ~heard) == 0) {
+                found.remove(i);
             }
         }
-        found.add(new int[] {next, heard});
+        found.add(new int[] {next, heard, safe});
     }
 
     private static boolean better(int heard, int than) {
@@ -347,10 +349,12 @@ public final class LocalMoves<P extends RoundProcess<?, ?>> {
         found.sort(BY_STATE);
         int[] next = new int[found.size()];
         int[] heard = new int[found.size()];
+        int[] safe = isAltered ? new int[found.size()] : heard;
         for (int i = 0; i < next.length; i++) {
             next[i] = found.get(i)[0];
             heard[i] = found.get(i)[1];
+            safe[i] = found.get(i)[2];
         }
-        return new Moves(next, heard);
+        return new Moves(next, heard, safe);
     }
 }

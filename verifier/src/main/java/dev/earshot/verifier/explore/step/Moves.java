@@ -6,8 +6,9 @@ package dev.earshot.verifier.explore.step;
  *
  * @param next local states, or {@link LocalStep#FAILED}; the same one more than once where more than the state matters
  * @param heard by the same index, the heard-of set as bits
+ * @param safe the part of it whose messages arrive as they were sent
  */
-public record Moves(int[] next, int[] heard) {
+public record Moves(int[] next, int[] heard, int[] safe) {
     public int size() {
         return next.length;
     }
