@@ -37,6 +37,9 @@ final class Induction {
     /** Stands for the round where a situation is the initial state, of which no invariant is assumed. */
     static final int START = -1;
 
+    /** Larger groups take far longer, and are searched only where a proof fails in one. */
+    private static final int FIRST_GROUPS = 3;
+
     /**
      * What is known where something is to be shown, but for the candidates.
      *
@@ -64,11 +67,11 @@ final class Induction {
     /** A goal that has no counterexample among n processes, given some candidates. */
     private record Shown(Situation situation, int n, Term goal) {}
 
-    /** @param groups the sizes to begin with */
+    /** @param groups the smallest that the constraints allow */
     Induction(TransitionSystem system, Prover prover, List<Integer> groups) {
         this.system = system;
         this.prover = prover;
-        sizes.addAll(groups);
+        groups.stream().limit(FIRST_GROUPS).forEach(sizes::add);
         Premises premises = new Premises(system);
         background.add(premises.initialState());
         background.addAll(premises.given());

@@ -29,7 +29,7 @@ final class Strengthening {
     /** The budget of a search. */
     static final int COUNTEREXAMPLES = 1_000;
     /** How often it begins again because what small groups accept is not proved for all. */
-    private static final int ATTEMPTS = 4;
+    private static final int ATTEMPTS = 5;
 
     private final Session session;
     private final Workers workers;
@@ -100,29 +100,35 @@ final class Strengthening {
     /** Leaves out what the claims can do without, the longest first. */
     private void prune() {
         chosen.sort(Comparator.comparingInt(each -> each.formula.size()));
-        List<Candidate> all = List.copyOf(chosen);
-        for (int i = all.size() - 1; i >= 0; i--) {
-            progress.at(all.size() - i, all.size(), "invariants tried for whether they are needed");
-            if (chosen.contains(all.get(i))) {
-                tryWithout(all.get(i));
-            }
+        prune(List.copyOf(chosen), 0, chosen.size());
+    }
+
+    /** Most are idle, so they are left out by halves. */
+    private void prune(List<Candidate> all, int from, int to) {
+        List<Candidate> some =
+                all.subList(from, to).stream().filter(chosen::contains).toList();
+        if (!some.isEmpty() && !canDoWithout(some) && some.size() > 1) {
+            progress.at(all.size() - to, all.size(), "invariants tried for whether they are needed");
+            prune(all, (from + to) / 2, to);
+            prune(all, from, (from + to) / 2);
         }
     }
 
     /** Houdini on the others; what is left of them stays if the claims still follow. */
-    private void tryWithout(Candidate idle) {
+    private boolean canDoWithout(List<Candidate> idle) {
         Map<Candidate, BitSet> before = new HashMap<>();
         chosen.forEach(each -> before.put(each, (BitSet) each.rounds.clone()));
         before.forEach(unpruned::putIfAbsent);
-        idle.rounds.clear();
+        idle.forEach(each -> each.rounds.clear());
         for (var failure = induction.failure(chosen); failure.isPresent(); failure = induction.failure(chosen)) {
             if (!induction.broken(failure.get()).isEmpty()) {
                 restore(before);
-                return;
+                return false;
             }
             induction.weaken(failure.get(), chosen);
         }
         chosen.removeIf(each -> each.rounds.isEmpty());
+        return true;
     }
 
     private static void restore(Map<Candidate, BitSet> rounds) {
