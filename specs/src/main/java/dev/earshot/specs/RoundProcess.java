@@ -73,6 +73,26 @@ public abstract class RoundProcess<I, O> {
         return bound().coordinators.of(number);
     }
 
+    /** The place of this process in the ring p0, p1, …, from 0 to n - 1.  */
+    public final int position() {
+        return id().index();
+    }
+
+    /** The process at this position modulo n. Unlike of {@link #rotating}, a proof knows that n numbers in a row give each process once. */
+    public final Pid inTurn(int number) {
+        return Pid.of(Math.floorMod(number, n()));
+    }
+
+    /** The neighbour before this process in the ring; that of p0 is the last process. */
+    public final Pid left() {
+        return inTurn(position() - 1);
+    }
+
+    /** The neighbour after this process in the ring; that of the last process is p0. */
+    public final Pid right() {
+        return inTurn(position() + 1);
+    }
+
     /** A coin toss: free in a proof, seeded in a run. Only to be called in {@code update}. */
     protected final boolean coin() {
         if (!bound().updating) {

@@ -13,6 +13,12 @@ public final class Function implements Symbol {
     /** The number of processes, {@code n >= 1}. */
     public static final Function N = of("n", List.of(), Sort.INT, Role.PARAMETER);
 
+    /** The number of a process, from 0 to n - 1. No field can have its name. */
+    public static final Function POSITION = of("ring-position", List.of(Sort.PID), Sort.INT, Role.RING);
+
+    /** The process whose number is the argument modulo n. */
+    public static final Function IN_TURN = of("in-turn", List.of(Sort.INT), Sort.PID, Role.RING);
+
     private final Declaration declaration;
     private final int hash;
 

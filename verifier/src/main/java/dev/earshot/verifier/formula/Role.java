@@ -18,6 +18,8 @@ public enum Role {
     ENVIRONMENT,
     /** The coordinator by number: integer to process. */
     COORDINATOR,
+    /** The order of the processes, which is the same in every structure. */
+    RING,
     /** What an operation yields where it is not defined. */
     UNSPECIFIED,
     /** A witness made by the prover. */

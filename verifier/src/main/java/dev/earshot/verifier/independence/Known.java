@@ -41,6 +41,7 @@ final class Known {
         if (owner == RoundProcess.class) {
             return switch (name) {
                 case "round", "phase" -> Use.ROUND_NUMBER;
+                case "position", "inTurn", "left", "right" -> Use.NUMBER_OF_PROCESS;
                 case "id", "rotating" -> Use.PROCESS;
                 case "<init>", "n", "coin", "init", "rounds", "output" -> Use.NOTHING;
                 default -> Use.ANYTHING;

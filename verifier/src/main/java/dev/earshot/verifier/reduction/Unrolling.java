@@ -78,7 +78,7 @@ public final class Unrolling {
                         : function.as(function.name() + "@" + moment, Role.ENVIRONMENT);
             case STATE_PRIMED -> function.as(unprimed(function) + "@" + (moment + 1), Role.STATE);
             case INITIAL -> function.as(uninitial(function) + "@0", Role.STATE);
-            case PARAMETER, COORDINATOR, UNSPECIFIED, SKOLEM, NAME, PROXY, SET, SEED -> function;
+            case PARAMETER, COORDINATOR, RING, UNSPECIFIED, SKOLEM, NAME, PROXY, SET, SEED -> function;
         };
     }
 

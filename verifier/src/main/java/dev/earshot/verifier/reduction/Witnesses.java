@@ -55,7 +55,7 @@ final class Witnesses {
         if (apply.symbol() instanceof Function function) {
             return apply.arguments().isEmpty()
                     ? function != Function.N && function.role() != Role.UNSPECIFIED
-                    : function.role() == Role.COORDINATOR;
+                    : function.role() == Role.COORDINATOR || function == Function.IN_TURN;
         }
         return apply.is(Operator.ADD)
                 && apply.arguments().stream()

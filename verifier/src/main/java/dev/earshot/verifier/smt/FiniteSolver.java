@@ -131,7 +131,7 @@ final class FiniteSolver {
             Function function,
             List<Value> arguments,
             Set<Grounding.Cell> known) {
-        if (function == Function.N) {
+        if (function == Function.N || function.role() == Role.RING) {
             return;
         }
         if (arguments.size() == function.parameters().size()) {

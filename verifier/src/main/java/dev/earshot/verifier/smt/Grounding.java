@@ -282,8 +282,11 @@ final class Grounding {
         return known;
     }
 
-    /** The coordinator with a negative number, which no run can choose: there the processes take turns. Null for all else. */
+    /** The coordinator with a negative number, which no run can choose: there the processes take turns. The ring is fixed too. Null for all else. */
     private Value given(Cell cell) {
+        if (cell.function().role() == Role.RING) {
+            return domains.valueOf(cell.function(), cell.arguments()).orElseThrow();
+        }
         return cell.function().role() == Role.COORDINATOR
                         && cell.arguments().get(0) instanceof Value.Int number
                         && number.value() < 0

@@ -101,6 +101,9 @@ public final class Ranges {
         if (symbol == Function.N) {
             return PROCESSES;
         }
+        if (symbol == Function.POSITION) {
+            return COUNT;
+        }
         if (symbol == Vocabulary.PHASE) {
             return phases;
         }

@@ -33,7 +33,19 @@ final class ProcessMeanings {
                 process,
                 "rotating(int)",
                 call -> Val.of(Terms.apply(Vocabulary.COORDINATOR, call.term(1, Sort.INT)), Pid.class));
+        table.add(process, "position()", call -> Val.integer(position(call)));
+        table.add(process, "inTurn(int)", call -> inTurn(call.term(1, Sort.INT)));
+        table.add(process, "left()", call -> inTurn(Terms.sub(position(call), Terms.integer(1))));
+        table.add(process, "right()", call -> inTurn(Terms.add(position(call), Terms.integer(1))));
         table.add(process, "coin()", ProcessMeanings::toss);
+    }
+
+    private static Term position(Call call) {
+        return Terms.apply(Function.POSITION, self(call).pid());
+    }
+
+    private static Val inTurn(Term number) {
+        return Val.of(Terms.apply(Function.IN_TURN, number), Pid.class);
     }
 
     private static Val.Process self(Call call) {

@@ -92,7 +92,9 @@ final class SideEffectFree {
                             "intersection",
                             "iterator",
                             "forEach")),
-            Map.entry(RoundProcess.class, Set.of("<init>", "n", "id", "round", "phase", "rotating")),
+            Map.entry(
+                    RoundProcess.class,
+                    Set.of("<init>", "n", "id", "round", "phase", "rotating", "position", "inTurn", "left", "right")),
             Map.entry(Round.class, Set.of("<init>", "enough")),
             Map.entry(Iterable.class, Set.of("iterator", "forEach")),
             Map.entry(Iterator.class, Set.of("hasNext", "next")),

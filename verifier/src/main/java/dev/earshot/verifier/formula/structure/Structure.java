@@ -1,6 +1,7 @@
 package dev.earshot.verifier.formula.structure;
 
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -102,6 +103,12 @@ public final class Structure {
     public Optional<Value> valueOf(Function function, List<Value> arguments) {
         if (function == Function.N) {
             return Optional.of(new Value.Int(n));
+        }
+        if (function.role() == Role.RING) {
+            return Optional.of(
+                    arguments.get(0) instanceof Value.Process process
+                            ? new Value.Int(process.index())
+                            : new Value.Process(Math.floorMod(((Value.Int) arguments.get(0)).value(), n)));
         }
         Map<List<Value>, Value> table = tables.get(function);
         Value value = table == null ? null : table.get(arguments);

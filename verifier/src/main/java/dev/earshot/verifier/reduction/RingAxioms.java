@@ -1,0 +1,68 @@
+package dev.earshot.verifier.reduction;
+
+import static dev.earshot.verifier.formula.Terms.add;
+import static dev.earshot.verifier.formula.Terms.and;
+import static dev.earshot.verifier.formula.Terms.apply;
+import static dev.earshot.verifier.formula.Terms.eq;
+import static dev.earshot.verifier.formula.Terms.implies;
+import static dev.earshot.verifier.formula.Terms.integer;
+import static dev.earshot.verifier.formula.Terms.le;
+import static dev.earshot.verifier.formula.Terms.lt;
+import static dev.earshot.verifier.formula.Terms.n;
+import static dev.earshot.verifier.formula.Terms.or;
+import static dev.earshot.verifier.formula.Terms.sub;
+
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What a proof knows of {@link Function#POSITION} and {@link Function#IN_TURN}. A remainder by n is not linear, but within one lap it is. */
+final class RingAxioms {
+    private RingAxioms() {}
+
+    /** None, unless the clauses speak of the ring. */
+    static List<Clause> of(List<Clause> clauses) {
+        boolean isUsed = clauses.stream()
+                .flatMap(clause -> Rewriting.functions(clause.matrix()).stream())
+                .anyMatch(function -> function.role() == Role.RING);
+        return isUsed ? all() : List.of();
+    }
+
+    static List<Clause> all() {
+        Var p = Var.fresh("p", Sort.PID);
+        Var i = Var.fresh("i", Sort.INT);
+        Var k = Var.fresh("k", Sort.INT);
+        Term ofP = apply(Function.POSITION, p);
+        Term first = apply(Function.IN_TURN, i);
+        Term second = apply(Function.IN_TURN, k);
+        Term ofFirst = apply(Function.POSITION, first);
+        Term ahead = sub(apply(Function.POSITION, second), ofFirst);
+        Term steps = sub(k, i);
+        List<Term> laps = Stream.of(i, add(i, n()), sub(i, n()))
+                .map(position -> implies(isPosition(position), eq(ofFirst, position)))
+                .toList();
+        return List.of(
+                new Clause(
+                        "position",
+                        List.of(p),
+                        and(isPosition(ofP), eq(apply(Function.IN_TURN, ofP), p)),
+                        List.of(List.of(ofP), List.of(apply(Triggers.seed(Sort.PID), p)))),
+                new Clause("first laps", List.of(i), and(laps), List.of(List.of(first))),
+                new Clause(
+                        "one lap",
+                        List.of(i, k),
+                        implies(
+                                and(le(integer(0), steps), le(steps, n())),
+                                or(eq(ahead, steps), eq(ahead, sub(steps, n())))),
+                        List.of(List.of(first, second))));
+    }
+
+    private static Term isPosition(Term number) {
+        return and(le(integer(0), number), lt(number, n()));
+    }
+}
