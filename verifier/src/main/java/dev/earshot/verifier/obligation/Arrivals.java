@@ -24,6 +24,8 @@ import java.util.Set;
 
 /** What is known of messages that may arrive altered: which ones did not, and how far others can mislead a receiver that counts. */
 final class Arrivals {
+    private static final String OF_COUNTS = "altered messages";
+
     private final RoundRelation relation;
     private final Arrival arrival;
 
@@ -37,6 +39,22 @@ final class Arrivals {
         return relation.arrival()
                 .map(it -> new Arrivals(relation, it).all(operators))
                 .orElse(List.of());
+    }
+
+    /**
+     * The same as one premise. What it says of counts follows from the rest, so small groups never miss it, and by itself it would be
+     * left out of proofs. It helps only where it is assumed how many each process safely hears of.
+     */
+    static List<Labelled> premises(RoundRelation relation, List<Labelled> operators, Term assumed) {
+        Set<Term> counts = new LinkedHashSet<>();
+        Rewriting.visit(assumed, part -> count(part, counts));
+        boolean helps = counts.stream()
+                .anyMatch(count -> ((Bind) count).body() instanceof Apply body && body.is(Vocabulary.SAFELY_HEARD));
+        List<Term> facts = of(relation, operators).stream()
+                .filter(fact -> helps || !fact.label().startsWith(OF_COUNTS))
+                .map(Labelled::formula)
+                .toList();
+        return facts.isEmpty() ? List.of() : List.of(new Labelled("what arrives", Terms.and(facts)));
     }
 
     /**
@@ -124,8 +142,8 @@ final class Arrivals {
         Term fewer = Terms.le(Terms.add(count, safe), Terms.add(saying, Terms.count(q, heard)));
         Term more = Terms.le(Terms.add(saying, safe), Terms.add(count, Terms.n()));
         List<Var> free = List.copyOf(count.free());
-        out.add(new Labelled("altered messages add few", Terms.forAll(free, fewer)));
-        out.add(new Labelled("altered messages take few away", Terms.forAll(free, more)));
+        out.add(new Labelled(OF_COUNTS + " add few", Terms.forAll(free, fewer)));
+        out.add(new Labelled(OF_COUNTS + " take few away", Terms.forAll(free, more)));
     }
 
     /** What is said of the message that p hears of q, said of the one that q sent. */

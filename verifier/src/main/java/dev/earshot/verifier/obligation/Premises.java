@@ -98,7 +98,11 @@ public final class Premises {
 
     /** What is known of messages that may be altered; nothing, if they never are. */
     List<Labelled> arrivals(int round) {
-        return Arrivals.of(relation(round), operators(round));
+        List<Term> assumed = system.assumptions().stream()
+                .flatMap(it -> it.at(round).stream())
+                .map(StatedClaim.At::formula)
+                .toList();
+        return Arrivals.premises(relation(round), operators(round), Terms.and(assumed));
     }
 
     /**

@@ -46,10 +46,11 @@ public final class Clauses {
         result.add("not " + goal.label(), NormalForm.of(Terms.not(goal.formula())));
         List<Clause> all = new ArrayList<>(result.clauses);
         all.addAll(result.sets.axioms());
-        if (tier != Tier.LEAN) {
+        if (tier.looksFurther()) {
             all.addAll(Extremes.of(all, goal.formula()));
         }
         all.addAll(Seeds.of(all, tier));
+        all.addAll(RingAxioms.of(all));
         return all;
     }
 

@@ -105,7 +105,7 @@ final class Seeds {
             if (Triggers.isDefined(function)) {
                 marked("seed", List.of(p), p, atP);
             }
-            if (tier != Tier.LEAN && function.role() == Role.OPERATOR && function.result() == Sort.PID) {
+            if (tier.looksFurther() && function.role() == Role.OPERATOR && function.result() == Sort.PID) {
                 marked("seed", List.of(p), atP, atP);
             }
             if (isValue(Terms.apply(function, processes.iterator().next())) && wanted.contains(function.result())) {
@@ -115,7 +115,7 @@ final class Seeds {
                 processes.forEach(process -> values.add(Terms.apply(function, process)));
             }
         }
-        if (tier != Tier.LEAN) {
+        if (tier.looksFurther()) {
             witnesses.forEach(term -> marked("seed", List.copyOf(term.free()), term, term));
         }
         values.stream().filter(value -> wanted.contains(value.sort())).forEach(this::mark);

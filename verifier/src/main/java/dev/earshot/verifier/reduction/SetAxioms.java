@@ -44,7 +44,7 @@ final class SetAxioms {
         axioms.add(axiom("bound", List.of(S), and(le(integer(0), card(S)), le(card(S), n())), card(S)));
         axioms.add(axiom("elem", List.of(E, S), implies(in(E, S), ge(card(S), integer(1))), in(E, S)));
         List<List<Term>> all = new ArrayList<>(List.of(List.of(in(E, S))));
-        if (tier != Tier.LEAN) {
+        if (tier.looksFurther()) {
             all.add(List.of(apply(Triggers.seed(Sort.PID), E), card(S)));
         }
         axioms.add(new Clause("co-elem", List.of(E, S), or(in(E, S), lt(card(S), n())), all));
@@ -52,8 +52,13 @@ final class SetAxioms {
         Term outside = witness("outsider", S);
         axioms.add(axiom("wit", List.of(S), or(le(card(S), integer(0)), in(inside, S)), card(S)));
         axioms.add(axiom("co-wit", List.of(S), or(ge(card(S), n()), not(in(outside, S))), card(S)));
+        if (tier == Tier.TRIPLES) {
+            axioms.addAll(List.of(ofTwoSets().get(0), union()));
+            axioms.addAll(ofThreeSets());
+            return axioms;
+        }
         axioms.addAll(ofTwoSets());
-        if (tier != Tier.LEAN) {
+        if (tier.looksFurther()) {
             axioms.addAll(ofTwoSetsAndTheRest());
             axioms.add(twoMore());
         }
@@ -124,12 +129,32 @@ final class SetAxioms {
         Term w = witness("common to three", S, T, U);
         Term small = le(add(card(S), card(T), card(U)), add(n(), n()));
         Term meet = and(in(w, S), in(w, T), in(w, U));
-        Term beyond = witness("common to two", S, T, U);
+        return List.of(axiom("three", List.of(S, T, U), or(small, meet), card(S), card(T), card(U)), beyond());
+    }
+
+    private static Clause beyond() {
+        Term w = witness("common to two", S, T, U);
         Term covered = le(add(card(S), card(T)), add(n(), card(U)));
-        Term uncovered = and(in(beyond, S), in(beyond, T), not(in(beyond, U)));
-        return List.of(
-                axiom("three", List.of(S, T, U), or(small, meet), card(S), card(T), card(U)),
-                axiom("beyond", List.of(S, T, U), or(covered, uncovered), card(S), card(T), card(U)));
+        return axiom(
+                "beyond",
+                List.of(S, T, U),
+                or(covered, and(in(w, S), in(w, T), not(in(w, U)))),
+                card(S),
+                card(T),
+                card(U));
+    }
+
+    /** A set that is larger than two others together has a member outside both. */
+    private static Clause union() {
+        Term w = witness("outside two", S, T, U);
+        Term small = le(card(S), add(card(T), card(U)));
+        return axiom(
+                "union",
+                List.of(S, T, U),
+                or(small, and(in(w, S), not(in(w, T)), not(in(w, U)))),
+                card(S),
+                card(T),
+                card(U));
     }
 
     /** Two processes that one set has and another has not make it larger by two, unless others make up for them. */

@@ -74,7 +74,7 @@ final class Sets {
      */
     Set<Var> makers(Term matrix) {
         Set<Var> makers = new LinkedHashSet<>();
-        if (tier == Tier.WHOLE) {
+        if (tier.isOfWholes()) {
             Rewriting.visit(matrix, part -> {
                 if (part instanceof Apply apply && apply.is(CARD)) {
                     apply.free().stream().filter(it -> it.sort() == Sort.PID).forEach(makers::add);
@@ -127,7 +127,7 @@ final class Sets {
         variables.add(holes.element);
         definitions.add(
                 new Clause("members of " + set.name(), variables, Terms.eq(in, skeleton), List.copyOf(patterns)));
-        if (tier != Tier.WHOLE) {
+        if (!tier.isOfWholes()) {
             structure(made, parameters, skeleton);
         }
     }

@@ -6,6 +6,18 @@ public enum Tier {
     LEAN,
     /** Sets are compared with each other only, and not with the parts that they are made of. */
     WHOLE,
+    /** Sets as wholes, three at a time, and little else: quorums that share more than the processes that lie. */
+    TRIPLES,
     /** Also: three sets may be compared at once, and every value that comes up is tried, not only those at hand. */
-    RICH
+    RICH;
+
+    /** Whether sets are compared without their parts. */
+    boolean isOfWholes() {
+        return this == WHOLE || this == TRIPLES;
+    }
+
+    /** Whether more processes are looked at than the sequent names. */
+    boolean looksFurther() {
+        return this == WHOLE || this == RICH;
+    }
 }

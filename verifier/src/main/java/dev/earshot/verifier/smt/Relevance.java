@@ -25,6 +25,10 @@ final class Relevance {
     private final Sequent sequent;
     /** What is left out. */
     private final Set<Labelled> out = new HashSet<>();
+    /** What came back, and was not tried again. */
+    private final List<Labelled> doubtful = new ArrayList<>();
+
+    private final int least;
     /** The smallest group that was not searched. */
     private int next;
 
@@ -39,6 +43,7 @@ final class Relevance {
         this.units = units;
         this.sequent = sequent;
         this.next = least;
+        this.least = least;
         for (Labelled hypothesis : sequent.hypotheses()) {
             if (!Rewriting.functions(hypothesis.formula()).stream().allMatch(Relevance::isConstant)
                     && !hypothesis.label().equals(sequent.goal().label())) {
@@ -67,9 +72,26 @@ final class Relevance {
                 Optional<Labelled> missed =
                         search instanceof SearchResult.Found found ? missed(found.structure()) : Optional.empty();
                 missed.ifPresentOrElse(out::remove, out::clear);
+                missed.ifPresentOrElse(doubtful::add, doubtful::clear);
             }
         }
+        dropSuperseded();
         return lean();
+    }
+
+    /** What came back to exclude one structure may be of no use once others are back. */
+    private void dropSuperseded() {
+        for (Labelled each : doubtful) {
+            out.add(each);
+            for (int n = least; n < next && out.contains(each); n++) {
+                SearchResult search = finite.refute(lean(), n, units);
+                effort += search.effort();
+                if (!(search instanceof SearchResult.None)) {
+                    out.remove(each);
+                }
+            }
+        }
+        doubtful.clear();
     }
 
     /** What is said of constants costs nothing. */
