@@ -26,12 +26,14 @@ public final class Clauses {
     private static final int ARITY = 3;
 
     private final List<Clause> clauses = new ArrayList<>();
+    private final Tier tier;
     private final Sets sets;
     private boolean isGoal;
     private int skolems;
     private int proxies;
 
     private Clauses(Tier tier) {
+        this.tier = tier;
         this.sets = new Sets(tier);
     }
 
@@ -152,6 +154,10 @@ public final class Clauses {
     private void clause(String origin, Term matrix) {
         Term plain = sets.withoutCounts(matrix);
         List<Var> variables = List.copyOf(plain.free());
-        clauses.add(new Clause(origin, variables, plain, Triggers.of(variables, plain, isGoal, sets.makers(plain))));
+        List<List<Term>> patterns = new ArrayList<>(Triggers.of(variables, plain, isGoal, sets.makers(plain)));
+        if (tier.looksFurther()) {
+            patterns.addAll(Triggers.ofProxy(variables, plain));
+        }
+        clauses.add(new Clause(origin, variables, plain, patterns));
     }
 }

@@ -345,12 +345,14 @@ public final class Flattening {
         if (division instanceof Literal) {
             return division;
         }
+        // the name may be all that is left of a mailbox operation, so it must call for definitions as that does
+        boolean isOfMailbox = Rewriting.functions(dividend).stream().anyMatch(it -> it.role() == Role.OPERATOR);
         Function quotient = quotients.computeIfAbsent(division, d -> {
             Function made = Function.of(
                     "quotient" + (quotients.size() + 1),
                     free.stream().map(Var::sort).toList(),
                     Sort.INT,
-                    Role.SKOLEM);
+                    isOfMailbox ? Role.OPERATOR : Role.SKOLEM);
             Term q = Terms.apply(made, List.copyOf(free));
             Term down = Terms.mul(divisor, q);
             Term positive = Terms.and(Terms.le(down, dividend), Terms.lt(dividend, Terms.add(down, divisor)));

@@ -2,6 +2,7 @@ package dev.earshot.verifier.reduction;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
@@ -62,6 +63,26 @@ final class Triggers {
         return smallest.subList(0, Math.min(COMBINATIONS, smallest.size())).stream()
                 .<List<Term>>map(List::copyOf)
                 .toList();
+    }
+
+    /** More patterns for a clause that says what a proxy stands for: where the proxy comes up, its other terms may not have. */
+    static List<List<Term>> ofProxy(List<Var> variables, Term matrix) {
+        List<List<Term>> patterns = new ArrayList<>();
+        Rewriting.visit(matrix, part -> {
+            if (part instanceof Apply not
+                    && not.is(Operator.NOT)
+                    && not.argument(0) instanceof Apply proxy
+                    && proxy.symbol() instanceof Function function
+                    && function.role() == Role.PROXY
+                    && !proxy.free().isEmpty()) {
+                List<Term> pattern = new ArrayList<>(List.of(proxy));
+                variables.stream()
+                        .filter(it -> !proxy.free().contains(it))
+                        .forEach(it -> pattern.add(Terms.apply(seed(it.sort()), it)));
+                patterns.add(pattern);
+            }
+        });
+        return patterns;
     }
 
     /** Only uninterpreted functions can be matched; a witness that depends on variables would feed itself. */

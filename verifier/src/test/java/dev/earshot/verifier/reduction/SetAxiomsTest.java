@@ -92,7 +92,8 @@ class SetAxiomsTest {
     void every_axiom_of_all_sets_holds_of_random_sets() {
         List<Clause> axioms = SetAxioms.ofAllSets(Tier.RICH);
 
-        assertThat(axioms).hasSize(15);
+        axioms.addAll(SetAxioms.ofAllSets(Tier.TRIPLES));
+        assertThat(axioms.stream().map(Clause::origin).distinct()).hasSize(16);
         for (long seed = 0; seed < 100; seed++) {
             Structure structure = random(seed);
             for (Clause axiom : axioms) {
