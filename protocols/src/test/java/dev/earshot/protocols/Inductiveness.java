@@ -3,6 +3,7 @@ package dev.earshot.protocols;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
@@ -220,6 +221,9 @@ public final class Inductiveness<P extends RoundProcess<?, ?>> {
         }
         if (type instanceof Class<?> c && c.isEnum()) {
             return c.getEnumConstants()[random.nextInt(c.getEnumConstants().length)];
+        }
+        if (type instanceof ParameterizedType map && map.getRawType() == PidMap.class) {
+            return PidMap.of(n, q -> any(map.getActualTypeArguments()[0], phase));
         }
         if (type instanceof ParameterizedType option && option.getRawType() == Optional.class) {
             return random.nextInt(3) == 0

@@ -1,16 +1,20 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.TypeVariable;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** Makes codecs of types: numbers, strings, enums, processes, options, lists, records, and sealed types of these. */
@@ -95,6 +99,19 @@ final class ValueCodecs {
         }
         if (raw == List.class) {
             return new Many(of(type.arguments().get(0)));
+        }
+        if (raw == PidMap.class) {
+            return new Listed(
+                    new Many(of(type.arguments().get(0))),
+                    map -> ((PidMap<?>) map).values(),
+                    list -> PidMap.of(list.size(), q -> list.get(q.index())));
+        }
+        if (raw == PidSet.class) {
+            return new Listed(
+                    new Many(new Bits(Long.class::cast, it -> it)),
+                    ValueCodecs::words,
+                    list -> PidSet.ofWords(
+                            list.stream().mapToLong(Long.class::cast).toArray()));
         }
         if (raw.isRecord()) {
             return record(type);
@@ -198,6 +215,27 @@ final class ValueCodecs {
             in.leave();
             return List.of(elements);
         }
+    }
+
+    /** What is written as a list. */
+    private record Listed(Many list, Function<Object, List<?>> parts, Function<List<?>, Object> whole)
+            implements ValueCodec {
+        @Override
+        public void write(Object value, ByteWriter out) {
+            list.write(parts.apply(value), out);
+        }
+
+        @Override
+        public Object read(ByteReader in) {
+            return whole.apply((List<?>) list.read(in));
+        }
+    }
+
+    /** A set as bits, so that it takes no more room than its bytes. */
+    private static List<Long> words(Object set) {
+        BitSet bits = new BitSet();
+        ((PidSet) set).forEach(member -> bits.set(member.index()));
+        return Arrays.stream(bits.toLongArray()).boxed().toList();
     }
 
     private record Sum(Class<?>[] permitted, ValueCodec[] codecs) implements ValueCodec {

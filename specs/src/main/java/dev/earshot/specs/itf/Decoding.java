@@ -1,6 +1,7 @@
 package dev.earshot.specs.itf;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.TypeArguments;
 import java.lang.reflect.Constructor;
@@ -45,6 +46,16 @@ final class Decoding {
         }
         if (!raw.isPrimitive() && isTagged(json, "None")) {
             return null;
+        }
+        if (raw == PidMap.class) {
+            Map<Pid, Json> entries = expect.map(json, n);
+            expect.allOf(json, entries, n);
+            Type content =
+                    type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
+            return PidMap.of(
+                    n,
+                    q -> Optional.ofNullable(value(entries.get(q), content, bindings))
+                            .orElseThrow(() -> expect.failed(entries.get(q), "no value for " + q + " in a PidMap")));
         }
         if (raw.isRecord()) {
             boolean alternative = Stream.of(raw.getInterfaces()).anyMatch(Class::isSealed);

@@ -1,6 +1,7 @@
 package dev.earshot.specs.itf;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.StateFields;
 import java.lang.reflect.Field;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The values of states as ITF expressions. */
@@ -44,6 +46,14 @@ final class Encoding {
         }
         if (value instanceof String || value instanceof Character || value instanceof Pid) {
             return Json.text(value.toString());
+        }
+        if (value instanceof PidMap<?> map) {
+            return Json.record(
+                    "#map",
+                    Json.array(IntStream.range(0, map.values().size())
+                            .mapToObj(Pid::of)
+                            .map(q -> Json.array(List.of(of(q), of(map.get(q)))))
+                            .toList()));
         }
         if (value instanceof PidSet set) {
             return set(set);

@@ -1,6 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import java.lang.reflect.Field;
@@ -159,6 +160,11 @@ public final class Content {
     private static Object composed(Object value, Walk walk) {
         if (value instanceof Optional<?> option) {
             return new Parts(Optional.class, option.isPresent() ? List.of(key(option.get(), walk)) : List.of());
+        }
+        if (value instanceof PidMap<?> map) {
+            return new Parts(
+                    PidMap.class,
+                    map.values().stream().map(each -> key(each, walk)).toList());
         }
         if (FIXED_LISTS.contains(value.getClass())) {
             List<?> list = (List<?>) value;

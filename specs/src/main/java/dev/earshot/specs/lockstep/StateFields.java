@@ -1,6 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -139,7 +141,12 @@ public final class StateFields<P> {
         if (!(type instanceof Class<?> c)) {
             return type.getTypeName();
         }
-        if (c.isPrimitive() || c.isEnum() || IMMUTABLE.contains(c) || c == Optional.class || c == Comparable.class) {
+        if (c.isPrimitive()
+                || c.isEnum()
+                || IMMUTABLE.contains(c)
+                || c == Optional.class
+                || c == PidMap.class
+                || c == Comparable.class) {
             return null;
         }
         if (c.isRecord()) {
@@ -250,6 +257,9 @@ public final class StateFields<P> {
     public static String show(Object value) {
         if (value instanceof Optional<?> option) {
             return option.map(StateFields::show).orElse("-");
+        }
+        if (value instanceof PidMap<?> map) {
+            return map.values().stream().map(StateFields::show).collect(Collectors.joining(",", "[", "]"));
         }
         if (value == null) {
             return "-";

@@ -5,6 +5,7 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
@@ -12,6 +13,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.heardof.PerRound;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** What is known of the methods of the model that authors call. What is not listed is not known. */
@@ -61,6 +63,9 @@ final class Known {
         }
         if (owner == PidSet.class) {
             return Use.NUMBER_OF_PROCESS;
+        }
+        if (owner == PidMap.class) {
+            return Set.of("of", "get", "with", "where", "equals").contains(name) ? Use.NUMBER_OF_PROCESS : Use.ANYTHING;
         }
         if (owner == Outbox.class) {
             return name.equals("broadcast") ? Use.NOTHING : Use.PROCESS;

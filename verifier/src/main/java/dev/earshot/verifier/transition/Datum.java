@@ -1,6 +1,7 @@
 package dev.earshot.verifier.transition;
 
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
@@ -49,6 +50,14 @@ public sealed interface Datum {
 
     /** A set of processes: those of which the body holds. */
     record Members(Var element, Term body) implements Datum {}
+
+    /** A map from processes to values: the content, in which the key is free, for each process. */
+    record Table(Var key, Datum content) implements Datum {
+        /** The value of one process. */
+        public Datum at(Term process) {
+            return content.map(term -> Rewriting.substitute(term, key, process));
+        }
+    }
 
     /** No value: what is behind null and in an empty option. */
     record Nothing() implements Datum {}
@@ -99,6 +108,9 @@ public sealed interface Datum {
                         each.type(), change.apply(each.guard()), each.content().map(change)));
             }
             return new Choice(cases);
+        }
+        if (this instanceof Table table) {
+            return new Table(table.key(), table.content().map(change));
         }
         return this instanceof Members members ? new Members(members.element(), change.apply(members.body())) : this;
     }

@@ -52,6 +52,9 @@ public sealed interface Layout {
     /** A set of processes as a predicate of two processes: whose set, and who is in it. */
     record Members(Function function) implements Layout {}
 
+    /** A map from processes to values: the functions of the content take the key as one more process. */
+    record Table(Layout content) implements Layout {}
+
     /** What becomes of one function. */
     record Update(Function function, List<Var> arguments, Term value) {
         /** Copies the list. */
@@ -73,6 +76,8 @@ public sealed interface Layout {
         } else if (this instanceof Choice choice) {
             functions.add(choice.kind());
             choice.cases().forEach(each -> functions.addAll(each.layout().functions()));
+        } else if (this instanceof Table table) {
+            functions.addAll(table.content().functions());
         } else {
             functions.add(((Members) this).function());
         }
@@ -112,6 +117,9 @@ public sealed interface Layout {
         Var element = Var.fresh("e", Sort.PID);
         List<Term> member = new ArrayList<>(at);
         member.add(element);
+        if (this instanceof Table table) {
+            return new Datum.Table(element, table.content().read(member, moment));
+        }
         return new Datum.Members(element, Terms.apply(moment.of(((Members) this).function()), member));
     }
 

@@ -200,6 +200,9 @@ final class RelationText {
             }
             return "one of " + String.join(", ", parts);
         }
+        if (datum instanceof Datum.Table table) {
+            return "[" + table.key().name() + " -> " + message(table.content()) + "]";
+        }
         return datum instanceof Datum.Members members
                 ? "{" + members.element().name() + " : " + Printer.print(seen(members.body(), round.sender())) + "}"
                 : "nothing";

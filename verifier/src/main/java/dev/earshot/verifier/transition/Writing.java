@@ -27,6 +27,9 @@ final class Writing {
             }
         } else if (layout instanceof Layout.Choice choice) {
             writeChoice(choice, at, value, out);
+        } else if (layout instanceof Layout.Table table) {
+            Datum.Table map = (Datum.Table) fitting(value, Datum.Table.class, layout);
+            write(table.content(), with(at, map.key()), map.content(), out);
         } else {
             Datum.Members members = (Datum.Members) fitting(value, Datum.Members.class, layout);
             Function function = ((Layout.Members) layout).function();

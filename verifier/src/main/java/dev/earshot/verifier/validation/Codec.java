@@ -1,6 +1,7 @@
 package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sort;
@@ -84,6 +85,16 @@ public final class Codec {
             }
         } else if (layout instanceof Layout.Choice choice) {
             writeChoice(choice, object, at, moment, filling, builder);
+        } else if (layout instanceof Layout.Table table) {
+            for (int e = 0; e < filling.n(); e++) {
+                write(
+                        table.content(),
+                        isOpen ? ANYTHING : ((PidMap<?>) object).get(Pid.of(e)),
+                        with(at, e),
+                        moment,
+                        filling,
+                        builder);
+            }
         } else {
             Function function = moment.of(((Layout.Members) layout).function());
             for (int e = 0; e < filling.n(); e++) {
@@ -195,6 +206,9 @@ public final class Codec {
             Layout.Case is = choice.cases().get(((Value.Constant) kind).index());
             return read(is.layout(), values, elements, n, at, moment);
         }
+        if (layout instanceof Layout.Table table) {
+            return PidMap.of(n, e -> read(table.content(), values, elements, n, with(at, e.index()), moment));
+        }
         Function function = moment.of(((Layout.Members) layout).function());
         PidSet set = PidSet.empty();
         for (int e = 0; e < n; e++) {
@@ -227,6 +241,15 @@ public final class Codec {
                 }
             }
             throw new AssertionError("none of the cases holds: " + choice);
+        }
+        if (datum instanceof Datum.Table table) {
+            return PidMap.of(
+                    n,
+                    e -> object(
+                            table.content(),
+                            (term, none) -> values.apply(term, Map.of(table.key(), new Value.Process(e.index()))),
+                            elements,
+                            n));
         }
         if (datum instanceof Datum.Members members) {
             PidSet set = PidSet.empty();

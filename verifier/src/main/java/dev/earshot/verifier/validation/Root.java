@@ -121,6 +121,10 @@ record Root(String what, Optional<Place> where, Stage stage, int round, List<Var
                     add(what, Optional.empty(), round, variables, each.guard());
                     add(what, round, variables, each.content());
                 }
+            } else if (datum instanceof Datum.Table table) {
+                List<Var> more = new ArrayList<>(variables);
+                more.add(table.key());
+                add(what, round, more, table.content());
             } else if (datum instanceof Datum.Members members) {
                 List<Var> more = new ArrayList<>(variables);
                 more.add(members.element());

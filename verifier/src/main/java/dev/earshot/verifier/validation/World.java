@@ -2,6 +2,7 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.verifier.formula.Function;
@@ -322,6 +323,11 @@ final class World implements Codec.Filling {
         if (layout instanceof Layout.Choice choice) {
             return sample(
                     choice.cases().get(random.nextInt(choice.cases().size())).layout());
+        }
+        if (layout instanceof Layout.Table table) {
+            Object usual = sample(table.content());
+            double others = random.nextDouble();
+            return PidMap.of(n, e -> random.nextDouble() < others ? sample(table.content()) : usual);
         }
         int kind = random.nextInt(8);
         return subset(kind == 0 ? 0 : kind == 1 ? 1 : random.nextDouble());

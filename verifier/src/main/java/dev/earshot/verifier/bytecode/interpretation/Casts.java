@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -94,6 +95,9 @@ final class Casts {
         }
         if (data.datum() instanceof Datum.Product product) {
             return product.type();
+        }
+        if (data.datum() instanceof Datum.Table) {
+            return PidMap.class;
         }
         if (data.datum() instanceof Datum.Members) {
             return PidSet.class;

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.IntComparison;
@@ -15,6 +16,7 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -101,7 +103,7 @@ public final class Equality {
     /** Whether the method was written by an author, and not by the JDK, the library, or the compiler for a record. */
     private static boolean isWritten(Machine machine, Method method) {
         Class<?> owner = method.getDeclaringClass();
-        if (ClassFiles.isOfJdk(owner) || owner == PidSet.class) {
+        if (ClassFiles.isOfJdk(owner) || owner == PidSet.class || owner == PidMap.class) {
             return false;
         }
         return !owner.isRecord() || !isStructural(machine.files.code(method));
@@ -157,6 +159,8 @@ public final class Equality {
     public static void requireBuiltIn(Call call, Datum datum) {
         if (datum instanceof Datum.Maybe maybe) {
             requireBuiltIn(call, maybe.content());
+        } else if (datum instanceof Datum.Table table) {
+            requireBuiltIn(call, table.content());
         } else if (datum instanceof Datum.Choice choice) {
             choice.cases().forEach(each -> requireBuiltIn(call, each.content()));
         } else if (datum instanceof Datum.Product product) {
@@ -199,6 +203,13 @@ public final class Equality {
         }
         if (left instanceof Datum.Maybe first && right instanceof Datum.Maybe second) {
             return options(call, first, second);
+        }
+        if (left instanceof Datum.Table first && right instanceof Datum.Table second) {
+            requireBuiltIn(call, first);
+            requireBuiltIn(call, second);
+            Var key = first.key().renewed();
+            Call each = call.on(call.path().each(key, Literal.TRUE, false));
+            return Terms.forAll(key, nullSafe(each, new Val.Data(first.at(key)), new Val.Data(second.at(key))));
         }
         if (left instanceof Datum.Members first && right instanceof Datum.Members second) {
             Term other = Rewriting.substitute(second.body(), second.element(), first.element());

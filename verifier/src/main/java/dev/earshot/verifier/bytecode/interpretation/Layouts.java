@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -45,6 +46,7 @@ final class Layouts {
     /** Whose values are kept: functions of one process, or of a receiver and a sender. */
     private record Owner(List<Sort> at, Role role) {
         static final Owner STATE = new Owner(List.of(Sort.PID), Role.STATE);
+        static final Owner ENTRY = new Owner(List.of(Sort.PID, Sort.PID), Role.STATE);
         static final Owner INPUT = new Owner(List.of(Sort.PID), Role.ENVIRONMENT);
         static final Owner MESSAGE = new Owner(List.of(Sort.PID, Sort.PID), Role.ENVIRONMENT);
 
@@ -164,6 +166,16 @@ final class Layouts {
             Layout content = of(unused(name + ".value"), generic.getActualTypeArguments()[0], true, bindings, owner);
             return new Layout.Maybe(owner.function(unused(name + ".present"), Sort.BOOL), content, true);
         }
+        if (type instanceof ParameterizedType generic && generic.getRawType() == PidMap.class) {
+            if (owner != Owner.STATE) {
+                throw new Unreadable("a PidMap in "
+                        + (owner == Owner.ENTRY
+                                ? "another one"
+                                : owner == Owner.INPUT ? "an input" : "a message that may be altered")
+                        + "; use numbers, enums, values, options or records there");
+            }
+            return new Layout.Table(of(name, generic.getActualTypeArguments()[0], true, bindings, Owner.ENTRY));
+        }
         Map<TypeVariable<?>, Type> inner = new HashMap<>(bindings);
         bind(type, inner);
         Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
@@ -185,6 +197,9 @@ final class Layouts {
             return new Layout.Plain(owner.function(name, Sort.PID), type);
         }
         if (type == PidSet.class) {
+            if (owner == Owner.ENTRY) {
+                throw new Unreadable("a PidSet in a PidMap; use numbers, enums, values, options or records there");
+            }
             return new Layout.Members(owner.predicate(name));
         }
         if (type.isEnum()) {

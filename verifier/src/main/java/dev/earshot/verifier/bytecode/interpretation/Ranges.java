@@ -61,6 +61,8 @@ public final class Ranges {
             known.put(plain.function(), of(plain.type()));
         } else if (layout instanceof Layout.Maybe maybe) {
             tell(maybe.content());
+        } else if (layout instanceof Layout.Table table) {
+            tell(table.content());
         } else if (layout instanceof Layout.Product product) {
             product.components().forEach(this::tell);
         } else if (layout instanceof Layout.Choice choice) {

@@ -18,6 +18,7 @@ public final class Meanings {
         MailboxMeanings.tell(Meanings::add);
         GlobalMeanings.tell(Meanings::add);
         PidMeanings.tell(Meanings::add);
+        PidMapMeanings.tell(Meanings::add);
         NumberMeanings.tell(Meanings::add);
         ObjectMeanings.tell(Meanings::add);
         OptionalMeanings.tell(Meanings::add);

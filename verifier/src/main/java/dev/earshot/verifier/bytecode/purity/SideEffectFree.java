@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.purity;
 
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
@@ -71,6 +72,7 @@ final class SideEffectFree {
                     Set.of("<init>", "name", "ordinal", "compareTo", "equals", "getDeclaringClass", "valueOf")),
             Map.entry(Class.class, Set.of("desiredAssertionStatus")),
             Map.entry(Objects.class, Set.of("isNull", "nonNull", "requireNonNull")),
+            Map.entry(PidMap.class, Set.of("of", "get", "with", "where")),
             Map.entry(Optional.class, Deterministic.OF_OPTIONALS),
             Map.entry(
                     Mailbox.class,

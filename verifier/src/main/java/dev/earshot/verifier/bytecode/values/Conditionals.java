@@ -118,6 +118,10 @@ public final class Conditionals {
             Term present = Terms.ite(condition, left.present(), right.present());
             return content == null ? null : new Datum.Maybe(present, content, true);
         }
+        if (a instanceof Datum.Table left && b instanceof Datum.Table right) {
+            Datum content = join(condition, left.content(), right.at(left.key()));
+            return content == null ? null : new Datum.Table(left.key(), content);
+        }
         if (a instanceof Datum.Members left && b instanceof Datum.Members right) {
             Term other = Rewriting.substitute(right.body(), right.element(), left.element());
             return new Datum.Members(left.element(), Terms.ite(condition, left.body(), other));

@@ -55,6 +55,9 @@ public final class Describe {
         if (datum instanceof Datum.Maybe maybe && maybe.optional()) {
             return "an Optional";
         }
+        if (datum instanceof Datum.Table) {
+            return "a PidMap";
+        }
         if (datum instanceof Datum.Members) {
             return "a set of processes";
         }

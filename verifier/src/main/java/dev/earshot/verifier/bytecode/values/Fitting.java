@@ -30,6 +30,9 @@ public final class Fitting {
             List<Datum.Case> cases = Conditionals.asChoice(value);
             return cases != null && cases.stream().allMatch(each -> fits(choice, each));
         }
+        if (layout instanceof Layout.Table table) {
+            return value instanceof Datum.Table given && fits(table.content(), given.content());
+        }
         return value instanceof Datum.Members;
     }
 

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore.step;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.explore.state.Refinement;
 import java.lang.reflect.InvocationTargetException;
@@ -17,7 +18,7 @@ final class Identities {
      * @throws Refinement if it does
      */
     static void refuse(Object value) {
-        if (value instanceof Pid || value instanceof PidSet) {
+        if (value instanceof Pid || value instanceof PidSet || value instanceof PidMap) {
             throw new Refinement(Refinement.What.NO_SYMMETRY, "states or messages name processes");
         }
         if (value instanceof Optional<?> option) {

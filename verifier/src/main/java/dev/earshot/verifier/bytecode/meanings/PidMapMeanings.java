@@ -1,0 +1,95 @@
+package dev.earshot.verifier.bytecode.meanings;
+
+import dev.earshot.specs.Condition;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Meaning;
+import dev.earshot.verifier.bytecode.values.Conditionals;
+import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Datum;
+
+/** Maps from processes to values. */
+final class PidMapMeanings {
+    private PidMapMeanings() {}
+
+    static void tell(Meaning.Table table) {
+        table.add(PidMap.class, "of(int, Term)", PidMapMeanings::of);
+        table.add(PidMap.class, "get(Pid)", call -> new Val.Data(map(call).at(call.term(1, Sort.PID))));
+        table.add(PidMap.class, "with(Pid, Object)", PidMapMeanings::with);
+        table.add(PidMap.class, "where(Condition)", call -> {
+            Var q = Var.fresh("e", Sort.PID);
+            Term holds = call.holds(
+                    Condition.class,
+                    call.argument(1),
+                    call.path().each(q, Literal.TRUE, true),
+                    new Val.Data(map(call).at(q)));
+            Var element = q.renewed();
+            return new Val.Data(new Datum.Members(element, Rewriting.substitute(holds, q, element)));
+        });
+    }
+
+    private static Val of(Call call) {
+        if (call.term(0, Sort.INT) != Terms.n()) {
+            throw new Unreadable("PidMap.of(k, …) with a k other than n(); a map has a value for each process", "of");
+        }
+        Var q = Var.fresh("e", Sort.PID);
+        Call each = call.on(call.path().each(q, Literal.TRUE, true));
+        Val value = call.applied(dev.earshot.specs.Term.class, call.argument(1), each.path(), Val.of(q, Pid.class));
+        if (value instanceof Val.Poison) {
+            return value;
+        }
+        Var key = q.renewed();
+        return new Val.Data(new Datum.Table(key, content(each, value).map(term -> Rewriting.substitute(term, q, key))));
+    }
+
+    private static Val with(Call call) {
+        Var key = Var.fresh("e", Sort.PID);
+        Datum joined = Conditionals.join(
+                Terms.eq(key, call.term(1, Sort.PID)),
+                content(call, call.argument(2)),
+                map(call).at(key));
+        if (joined == null) {
+            throw new Unreadable("a PidMap with values of several types; let all be of one", "with");
+        }
+        return new Val.Data(new Datum.Table(key, joined));
+    }
+
+    /** What is put into a map: not null, and without variables of its own, which that of the map could be taken for. */
+    private static Datum content(Call call, Val value) {
+        Datum datum = call.datum(call.machine().dereference(value, "PidMap." + call.name(), call));
+        if (!isFlat(datum)) {
+            throw new Unreadable(
+                    "a PidMap that holds sets or maps of processes; keep numbers, enums, values, options or records in it",
+                    call.name());
+        }
+        return datum;
+    }
+
+    private static boolean isFlat(Datum datum) {
+        if (datum instanceof Datum.Product product) {
+            return product.components().stream().allMatch(PidMapMeanings::isFlat);
+        }
+        if (datum instanceof Datum.Choice choice) {
+            return choice.cases().stream().allMatch(each -> isFlat(each.content()));
+        }
+        return datum instanceof Datum.Maybe maybe
+                ? isFlat(maybe.content())
+                : datum instanceof Datum.Atom || datum instanceof Datum.Nothing;
+    }
+
+    private static Datum.Table map(Call call) {
+        if (call.datum(0) instanceof Datum.Table map) {
+            return map;
+        }
+        throw new Unreadable(call.name() + " of " + Describe.kind(call.argument(0)), call.name());
+    }
+}
