@@ -27,7 +27,7 @@ import java.util.Optional;
  */
 final class Strengthening {
     /** The budget of a search. */
-    static final int COUNTEREXAMPLES = 1_000;
+    static final int COUNTEREXAMPLES = 2_000;
     /** How often it begins again because what small groups accept is not proved for all. */
     private static final int ATTEMPTS = 5;
 
@@ -40,6 +40,9 @@ final class Strengthening {
     private final List<Candidate> chosen = new ArrayList<>();
     /** The rounds that candidates had before idle ones were left out. */
     private final Map<Candidate, BitSet> unpruned = new HashMap<>();
+
+    /** Steps whose start no candidate excludes: their ends are examples too. */
+    private final List<Induction.Failure> unavoidable = new ArrayList<>();
 
     private int counterexamples;
 
@@ -83,6 +86,7 @@ final class Strengthening {
             progress.at(++counterexamples, COUNTEREXAMPLES, "counterexamples to induction");
             excluding(failure.get()).ifPresentOrElse(chosen::add, () -> {
                 induction.weaken(failure.get(), chosen);
+                unavoidable.add(failure.get());
                 induction.broken(failure.get()).forEach(induction::abandon);
             });
         }
@@ -94,7 +98,13 @@ final class Strengthening {
         return candidates.stream()
                 .filter(each -> round != Induction.START && each.rounds.get(round))
                 .filter(each -> !Evaluator.holds(each.term(), failure.structure()) && examples.allow(each, round))
+                .filter(each -> survives(each, round))
                 .findFirst();
+    }
+
+    private boolean survives(Candidate candidate, int round) {
+        unavoidable.forEach(step -> induction.weaken(step, List.of(candidate)));
+        return candidate.rounds.get(round);
     }
 
     /** Leaves out what the claims can do without, the longest first. */

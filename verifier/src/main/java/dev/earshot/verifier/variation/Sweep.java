@@ -14,6 +14,7 @@ import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.obligation.Obligations;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,6 +162,7 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
                                         refusal.text().lines().findFirst().orElseThrow()),
                         report.claims().stream()
                                 .filter(claim -> !claim.verdict().isGood())
+                                .sorted(Comparator.comparing(claim -> claim.verdict() instanceof Verdict.Given))
                                 .map(claim -> "\"" + claim.name() + "\" is "
                                         + claim.verdict().strength()))
                 .findFirst();
