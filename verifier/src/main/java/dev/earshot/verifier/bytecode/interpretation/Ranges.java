@@ -9,6 +9,7 @@ import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Interval;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Symbol;
@@ -20,12 +21,14 @@ import dev.earshot.verifier.transition.Moment;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * That integers stay within their Java types, so that the mathematical integers of a proof are those of the code. What
@@ -139,7 +142,17 @@ public final class Ranges {
         leaves.addAll(surroundings(machine.target, path));
         Set<Term> given = new LinkedHashSet<>();
         operands.forEach(operand -> assume(operand, range, given));
-        leaves.forEach(leaf -> assume(leaf, leaf(leaf), given));
+        for (Term leaf : leaves) {
+            Set<Term> bounds = new LinkedHashSet<>();
+            assume(leaf, leaf(leaf), bounds);
+            Map<Term, Term> done = new HashMap<>();
+            Term used = isAlwaysInRange(leaf, machine.target)
+                    ? Literal.TRUE
+                    : Terms.or(Stream.concat(Stream.of(result), operands.stream())
+                            .map(term -> uses(term, leaf, done))
+                            .toList());
+            bounds.forEach(bound -> given.add(Terms.implies(used, bound)));
+        }
         Interval shown = type == long.class ? HALF_LONG : range;
         Term stays = Terms.and(Terms.le(literal(shown.low()), result), Terms.le(result, literal(shown.high())));
         machine.target.requireInRange(
@@ -147,6 +160,39 @@ public final class Ranges {
                 text(result) + " stays within " + type,
                 path,
                 site);
+    }
+
+    /**
+     * Whether it may be taken to be of its type even where the code does not use it. Not so what a formula defines: the content of an
+     * empty option after the round, or the least message on a branch that is not taken, may be a sum that the code never computes.
+     */
+    private static boolean isAlwaysInRange(Term leaf, Target target) {
+        if (!(leaf instanceof Apply apply && apply.symbol() instanceof Function function)) {
+            return true;
+        }
+        Role role = function.role();
+        return role == Role.STATE
+                || role == Role.PARAMETER
+                || role == Role.RING
+                || role == Role.ENVIRONMENT && target.kind == Target.Kind.INIT;
+    }
+
+    /** Where the leaf goes into the value of the term. */
+    private static Term uses(Term term, Term leaf, Map<Term, Term> done) {
+        if (term == leaf || !(term instanceof Apply apply) || apply.symbol() instanceof Function) {
+            return Literal.of(term == leaf);
+        }
+        Term known = done.get(term);
+        if (known == null) {
+            known = apply.is(Operator.ITE)
+                    ? Terms.ite(
+                            apply.argument(0), uses(apply.argument(1), leaf, done), uses(apply.argument(2), leaf, done))
+                    : Terms.or(apply.arguments().stream()
+                            .map(part -> uses(part, leaf, done))
+                            .toList());
+            done.put(term, known);
+        }
+        return known;
     }
 
     /** What conditions and invariants may compare with: n, the phase, parameters, and the fields of those in question. */
