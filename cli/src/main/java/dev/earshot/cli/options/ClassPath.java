@@ -53,8 +53,7 @@ public final class ClassPath {
             }
         }
         // open as long as the process: classes come when they are first used
-        URLClassLoader loader =
-                new URLClassLoader(LOADER, places.toArray(URL[]::new), ClassPath.class.getClassLoader());
+        URLClassLoader loader = new SteadyLoader(LOADER, places.toArray(URL[]::new), ClassPath.class.getClassLoader());
         // what the operator asserts is to be seen to hold
         loader.setDefaultAssertionStatus(true);
         return new ClassPath(text, loader);

@@ -160,6 +160,13 @@ final class Pasted implements AutoCloseable {
         }
 
         @Override
+        public InputStream getResourceAsStream(String name) {
+            return findResource(name) != null
+                    ? super.getResourceAsStream(name)
+                    : getParent().getResourceAsStream(name);
+        }
+
+        @Override
         protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
             Class<?> known = findLoadedClass(name);
             if (known != null) {
@@ -171,7 +178,7 @@ final class Pasted implements AutoCloseable {
                     || name.startsWith(Spec.class.getPackageName() + ".")) {
                 return super.loadClass(name, resolve);
             }
-            try (InputStream in = file.openStream()) {
+            try (InputStream in = getResourceAsStream(fileOf(name))) {
                 byte[] bytes = in.readAllBytes();
                 return defineClass(name, bytes, 0, bytes.length);
             } catch (IOException e) {
