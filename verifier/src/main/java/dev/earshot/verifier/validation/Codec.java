@@ -13,6 +13,7 @@ import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.Moment;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
@@ -133,8 +134,10 @@ public final class Codec {
     private static Object component(Object record, int index) {
         try {
             RecordComponent component = record.getClass().getRecordComponents()[index];
-            component.getAccessor().setAccessible(true);
-            return component.getAccessor().invoke(record);
+            // not the accessor, which may be the author's
+            Field field = record.getClass().getDeclaredField(component.getName());
+            field.setAccessible(true);
+            return field.get(record);
         } catch (ReflectiveOperationException e) {
             throw new AssertionError("a component of " + record.getClass() + " cannot be read", e);
         }

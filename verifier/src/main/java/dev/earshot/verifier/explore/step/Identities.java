@@ -4,7 +4,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.explore.state.Refinement;
-import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.Optional;
 
@@ -32,9 +32,10 @@ final class Identities {
 
     private static Object read(Object value, RecordComponent component) {
         try {
-            component.getAccessor().setAccessible(true);
-            return component.getAccessor().invoke(value);
-        } catch (IllegalAccessException | InvocationTargetException e) {
+            Field field = value.getClass().getDeclaredField(component.getName());
+            field.setAccessible(true);
+            return field.get(value);
+        } catch (ReflectiveOperationException e) {
             throw new Refinement(
                     Refinement.What.NO_SYMMETRY, "it cannot be seen whether " + value + " names processes");
         }

@@ -7,6 +7,7 @@ import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -129,9 +130,9 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
         Object[] parts = new Object[components.length];
         try {
             for (int i = 0; i < components.length; i++) {
-                components[i].getAccessor().setAccessible(true);
-                parts[i] = permuted(
-                        permutation, components[i].getAccessor().invoke(value), components[i].getGenericType());
+                Field field = value.getClass().getDeclaredField(components[i].getName());
+                field.setAccessible(true);
+                parts[i] = permuted(permutation, field.get(value), components[i].getGenericType());
             }
             Constructor<?> constructor = value.getClass()
                     .getDeclaredConstructor(Arrays.stream(components)
