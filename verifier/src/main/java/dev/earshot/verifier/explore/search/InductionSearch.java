@@ -6,8 +6,10 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.RecordedCoins.Toss;
+import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.explore.answer.Induction;
 import dev.earshot.verifier.explore.claims.ClaimChecks;
@@ -28,10 +30,14 @@ import dev.earshot.verifier.explore.symmetry.PhaseClocks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -65,6 +71,11 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
     private final Set<List<Integer>> beginnings = new LinkedHashSet<>();
 
     private List<Integer> locals = List.of();
+
+    /** By field, the keys of its values; of clocks, which stand for others, nothing. */
+    private final Map<Integer, Set<Object>> tried = new TreeMap<>();
+    /** The local states that rounds led to. */
+    private final BitSet reached = new BitSet();
 
     private long candidates;
     private long states;
@@ -177,17 +188,36 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
                     + plan.doubt().get());
         }
         return plan.rounds().period() > 0 || isBounded() || clocks != null
-                ? Optional.empty()
+                ? escaped()
                 : Optional.of("nothing broken was found in rounds 1 to " + roundNumbers()
                         + ", which says nothing of later ones: "
                         + plan.kept().why().get(Refinement.What.ROUND_NUMBER));
+    }
+
+    /** A value that a round leads to, and that no round was tried from. */
+    private Optional<String> escaped() {
+        for (int local : reached.stream().toArray()) {
+            for (Map.Entry<Integer, Set<Object>> field : tried.entrySet()) {
+                Object value = plan.locals().values(local)[field.getKey()];
+                if (!field.getValue().contains(Content.key(value))) {
+                    return Optional.of("nothing broken was found, but a round leads to "
+                            + setup.protocol().fields().names().get(field.getKey()) + "=" + StateFields.show(value)
+                            + ", from which no round was tried; verify the algorithm, or explore it from its inputs");
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** The local states over the domains of the fields, where clocks go up to the phase after this one. */
     private List<Integer> localStates(int phase) {
         int largest = clocks == null ? Math.max(LARGEST_NUMBER, phase + 1) : LARGEST_NUMBER;
         List<List<Object>> byField = Domains.ofFields(setup.protocol(), n, setup.domain(), largest, initial);
+        for (int f = 0; f < byField.size(); f++) {
+            tried.put(f, new HashSet<>(Content.keys(byField.get(f).toArray())));
+        }
         for (int f = 0; clocks != null && f < clocks.length; f++) {
+            tried.remove(clocks[f]);
             byField.set(
                     clocks[f],
                     IntStream.rangeClosed(0, phase + 1)
@@ -289,6 +319,9 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
             @Override
             public void next(int[] successor, int changed) {
                 steps++;
+                for (int p = 0; p < n; p++) {
+                    reached.set(successor[layout.locals() + p]);
+                }
                 if (!checks.hasOutput(successor)) {
                     found(-1, state, successor, true);
                 }

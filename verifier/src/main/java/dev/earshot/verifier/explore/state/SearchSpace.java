@@ -70,7 +70,11 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
                 && kept.symmetric()
                 && !kept.heard()
                 && !takesTurns
+                // what is given is not tried under other names
+                && (!code.namesProcesses() || setup.protocol().spec().given().isEmpty())
                 && (!triesNames || setup.n() <= MOST_NAMES_TRIED);
+        // claims are tried under other names and under other values, and never under both at once
+        boolean triesRenamed = symmetric && code.namesProcesses();
         int perPhase = setup.roundsPerPhase();
         return new SearchSpace<>(
                 setup,
@@ -91,7 +95,11 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
                 code.doubt(),
                 order(kept, symmetric && !code.namesProcesses() && setup.n() <= MOST_IN_ANY_ORDER),
                 !code.tellsSendersApart() && !kept.senders(),
-                setup.options().renames() && kept.valuesAlike() && !kept.heard() && couldBeAlike(setup),
+                setup.options().renames()
+                        && kept.valuesAlike()
+                        && !kept.heard()
+                        && !triesRenamed
+                        && couldBeAlike(setup),
                 bits,
                 deadline,
                 null,

@@ -1,0 +1,26 @@
+package dev.earshot.verifier.reduction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.formula.structure.Structure;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RingAxiomsTest {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 7})
+    void every_axiom_holds_of_the_ring_and_not_all_of_a_larger_one(int n) {
+        Structure ring = Structure.of(n).integers(-3L * n, 3L * n).build();
+        Term all = Terms.and(RingAxioms.all().stream()
+                .map(axiom -> Terms.forAll(axiom.variables(), axiom.matrix()))
+                .toList());
+        Term larger = Rewriting.rewrite(all, part -> part == Terms.n() ? Terms.integer(n + 1) : part);
+
+        assertThat(Evaluator.holds(all, ring)).isTrue();
+        assertThat(Evaluator.holds(larger, ring)).isFalse();
+    }
+}
