@@ -17,6 +17,9 @@ import dev.earshot.specs.RoundProcess;
  * assumed, a message may arrive as any other of its type; where none is, every message arrives as it was sent or not at all.
  *
  * <p>SHO(p, r) is the part of HO(p, r) whose messages arrive as they were sent.
+ *
+ * <p>Only a message that is sent can be altered. A Byzantine process can also speak where it should be silent: to cover that, let all
+ * send to all, and say silence by a message such as an empty {@code Optional}.
  */
 public final class ValueFaults {
     private static final String BIELY = "M. Biely, J. Widder, B. Charron-Bost, A. Gaillard, M. Hutle, A. Schiper,"
@@ -70,7 +73,7 @@ public final class ValueFaults {
 
     /**
      * In each round at most f senders have messages altered, to each receiver in another way if they like; any message may be lost. The
-     * liars may be others in each round, so this covers f Byzantine processes in an asynchronous network.
+     * liars may be others in each round, and nothing is assumed of timing.
      */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> atMostLiars(IntTerm<P> f) {
         String name = "at-most-liars(f)";

@@ -3,6 +3,7 @@ package dev.earshot.specs.sampling;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Domains;
@@ -21,12 +22,17 @@ final class Alterations<P extends RoundProcess<?, ?>> {
     /** By the place of the round in the phase. */
     private final List<List<Object>> values;
 
-    /** @throws IllegalArgumentException if messages of the algorithm cannot be made up */
+    /** @throws ProtocolException if messages of the algorithm cannot be made up */
     Alterations(Protocol<P> protocol, int n, List<Object> inputs) {
         this.n = n;
-        this.values = IntStream.range(0, protocol.rounds().size())
-                .mapToObj(kind -> Domains.ofMessages(protocol, kind, n, inputs).values())
-                .toList();
+        try {
+            this.values = IntStream.range(0, protocol.rounds().size())
+                    .mapToObj(kind ->
+                            Domains.ofMessages(protocol, kind, n, inputs).values())
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw new ProtocolException(e.getMessage(), e);
+        }
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Place;
 import dev.earshot.verifier.transition.Presence;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Reads algorithms out of their class files: what {@code init}, {@code send}, {@code update} and the claims say, as logic.
@@ -69,7 +71,8 @@ public final class Reader {
             Machine machine = new Machine(new Model(protocol, host.process()), refusals, Meanings::of);
             ProtocolReader<P> reader = new ProtocolReader<>(protocol, host, machine);
             read = Optional.of(reader.read());
-            notes = reader.notes();
+            notes = Stream.concat(reader.notes().stream(), silences(protocol, read.get()))
+                    .toList();
         } catch (Unreadable problem) {
             refusals.add(new Place(protocol.type().getSimpleName(), 0), problem.getMessage(), protocol.name());
         }
@@ -77,6 +80,15 @@ public final class Reader {
             return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
         }
         return new Reading(read, read.map(Presence::use), List.of(), notes, Mentions.of(protocol));
+    }
+
+    /** A proof for altered messages is easily taken for one that covers forged messages too. */
+    private static Stream<String> silences(Protocol<?> protocol, TransitionSystem system) {
+        return system.rounds().stream()
+                .filter(round -> protocol.isAltered() && round.sends() != Literal.TRUE)
+                .map(
+                        round -> "in " + round.name()
+                                + " not all send to all, and only what is sent can be altered; if a forged message could matter there, say silence by a message");
     }
 
     /** Whoever waits for messages cannot tell which of them are altered. */
