@@ -150,7 +150,7 @@ class InterruptionTest {
     }
 
     private static final List<String[]> LONG = List.of(
-            new String[] {"verify", "LastVoting", "--no-cache"},
+            new String[] {"verify", "--all", "--no-cache"},
             new String[] {"explore", "LastVoting", "--n", "4"},
             new String[] {"run", "LastVoting", "--n", "3", "--inputs", "0,1,2", "--instances", "100000000"},
             new String[] {"simulate", "LastVoting", "--n", "3", "--inputs", "0,1,2", "--runs", "100000000"},
@@ -239,6 +239,8 @@ class InterruptionTest {
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Dearshot.err.terminal=true",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.earshot.cli.Main"));

@@ -2,7 +2,6 @@ package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.Progress;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.ClassPathOption;
@@ -68,8 +67,7 @@ public final class InferCommand extends Question {
             return answer(
                     protocol,
                     ignored,
-                    Interruption.possible(
-                            inference::cancel, () -> inference.infer(type, protocol.parameters(), ignored)));
+                    told.during(inference::cancel, () -> inference.infer(type, protocol.parameters(), ignored)));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.cli.verify;
 
+import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.Progress;
 import dev.earshot.cli.console.Words;
 import dev.earshot.specs.lockstep.Protocol;
@@ -34,7 +35,14 @@ final class Underway implements dev.earshot.verifier.Progress, AutoCloseable {
         this.protocol = protocol;
         this.progress = progress;
         this.decided = decided;
-        beat.scheduleAtFixedRate(this::tell, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Does the work, which Ctrl-C cancels. Signs of progress begin only then, so that whoever sees one can interrupt. */
+    <T> T during(Runnable cancel, Interruption.Work<T> work) throws InterruptedException {
+        return Interruption.possible(cancel, () -> {
+            beat.scheduleAtFixedRate(this::tell, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+            return work.get();
+        });
     }
 
     private void tell() {

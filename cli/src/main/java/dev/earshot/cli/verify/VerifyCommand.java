@@ -2,7 +2,6 @@ package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.Progress;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.options.ClassPath;
@@ -291,7 +290,7 @@ public final class VerifyCommand implements Command {
             if (second != null) {
                 try (CommandSolver solver = new CommandSolver(second)) {
                     Verifier verifier = new Verifier(options, told, reader, solver);
-                    return Interruption.possible(
+                    return told.during(
                             () -> {
                                 decided.tell();
                                 verifier.cancel();
@@ -304,7 +303,7 @@ public final class VerifyCommand implements Command {
                     ? ProofStore.none()
                     : ProofStore.in(console.caches().resolve("proofs"));
             Verifier verifier = new Verifier(options, told, reader, store);
-            return Interruption.possible(
+            return told.during(
                     () -> {
                         decided.tell();
                         verifier.cancel();
