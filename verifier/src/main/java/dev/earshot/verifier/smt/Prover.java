@@ -160,8 +160,8 @@ public final class Prover {
         Relevance relevance = new Relevance(finite, settings.finite().perCheck() / GLANCE, whole, small.least());
         Sequent needed = whole;
         for (int i = 0; !last.succeeded && i < tries; i++) {
-            // a proof that fails costs far more than a glance at larger groups
-            if (patient && isRefutedFurther(small, i == hardest ? LOOK : GLANCE)) {
+            // further proofs that fail cost far more than a glance at larger groups
+            if (patient && (i > 0 || hardest == 0) && isRefutedFurther(small, i == hardest ? LOOK : GLANCE)) {
                 return small.refuted().get();
             }
             long before = relevance.effort();

@@ -25,7 +25,7 @@ final class Relevance {
     private final Sequent sequent;
     /** What is left out. */
     private final Set<Labelled> out = new HashSet<>();
-    /** What came back, and was not tried again. */
+    /** What came back. */
     private final List<Labelled> doubtful = new ArrayList<>();
 
     private final int least;
@@ -63,6 +63,7 @@ final class Relevance {
      * @param largest up to which size no group has a counterexample to the whole sequent
      */
     Sequent upTo(int largest) {
+        boolean isFirst = next == least;
         while (next <= largest && !out.isEmpty()) {
             SearchResult search = finite.refute(lean(), next, units);
             effort += search.effort();
@@ -75,11 +76,13 @@ final class Relevance {
                 missed.ifPresentOrElse(doubtful::add, doubtful::clear);
             }
         }
-        dropSuperseded();
+        if (isFirst) {
+            dropSuperseded();
+        }
         return lean();
     }
 
-    /** What came back to exclude one structure may be of no use once others are back. */
+    /** What came back to exclude one structure may be of no use once others are back; among few processes that is cheap to ask. */
     private void dropSuperseded() {
         for (Labelled each : doubtful) {
             out.add(each);
@@ -91,7 +94,6 @@ final class Relevance {
                 }
             }
         }
-        doubtful.clear();
     }
 
     /** What is said of constants costs nothing. */
