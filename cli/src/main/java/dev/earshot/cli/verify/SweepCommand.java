@@ -38,6 +38,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class SweepCommand extends Question {
     private static final Pattern RANGE = Pattern.compile("([^=]+)=(-?\\d{1,7})(?:\\.\\.(-?\\d{1,7}))?");
+    private static final int LARGEST_GROUP = 16;
     private static final int MOST = 10_000;
 
     @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
@@ -70,6 +71,10 @@ public final class SweepCommand extends Question {
     @Override
     protected Answer answer(Console console) throws InterruptedException {
         Class<?> type = Protocols.find(name, classPath.get(console));
+        if (n != null && n > LARGEST_GROUP) {
+            throw new InputException("--n " + n + " is too large to explore; give at most " + LARGEST_GROUP
+                    + ", or leave --n out to verify for every n");
+        }
         List<Map<String, Integer>> grid = grid(type);
         // what the constructor refuses is told before anything long is done
         grid.forEach(values -> Protocols.make(type, values));

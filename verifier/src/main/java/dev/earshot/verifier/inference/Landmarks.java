@@ -13,6 +13,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -56,9 +57,17 @@ final class Landmarks {
             round.updates().forEach(update -> assigned(update.value()));
         }
         system.initial().updates().forEach(update -> assigned(update.value()));
-        Stream.concat(system.assumptions().stream(), system.claims().stream())
+        Stream.of(system.assumptions(), system.claims(), given(system))
+                .flatMap(List::stream)
                 .flatMap(claim -> claim.at().stream())
                 .forEach(at -> Rewriting.visit(at.formula(), this::notice));
+    }
+
+    private static List<StatedClaim> given(TransitionSystem system) {
+        return system.constraints().stream()
+                .filter(each -> Rewriting.functions(each.at().get(0).formula()).stream()
+                        .anyMatch(it -> it.role() == Role.INITIAL))
+                .toList();
     }
 
     /** That so many are enough, for each threshold of the code. */
@@ -130,7 +139,7 @@ final class Landmarks {
     private static boolean isField(Term term) {
         return term instanceof Apply apply
                 && apply.symbol() instanceof Function function
-                && function.role() == Role.STATE;
+                && (function.role() == Role.STATE || function.role() == Role.INITIAL);
     }
 
     /** Keeps a comparison that says that the count is large. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -116,12 +117,7 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
                 return refuted(values, isAllowed, first.claim(), first.trace());
             }
             Finding finding = found instanceof Exploration.Holds ? Finding.EXPLORED : Finding.UNKNOWN;
-            return new Point(
-                    values,
-                    isAllowed,
-                    finding,
-                    found instanceof Exploration.Exhausted end ? end.why() : found.strength(),
-                    Optional.empty());
+            return new Point(values, isAllowed, finding, reach(found), Optional.empty());
         } catch (ProtocolException | IllegalArgumentException e) {
             return new Point(values, isAllowed, Finding.UNKNOWN, e.getMessage(), Optional.empty());
         }
@@ -131,6 +127,13 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
     public void cancel() {
         isCancelled = true;
         verifier.cancel();
+    }
+
+    private static String reach(Exploration found) {
+        if (found instanceof Exploration.NotRefuted open) {
+            return open.limits().stream().map(limit -> limit.split("; ")[0]).collect(Collectors.joining("; "));
+        }
+        return found instanceof Exploration.Exhausted end ? end.why() : found.strength();
     }
 
     private Point proved(Map<String, Integer> values, boolean isAllowed, Report report) {

@@ -1,0 +1,68 @@
+package dev.earshot.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class SweepCommandTest {
+    @TempDir
+    Path folder;
+
+    private Ran fractions(String constraint, String... options) throws IOException {
+        String source = Files.readString(Path.of("../docs/tutorial/tutorial/Fractions.java"))
+                .replace("p.adopt >= 2 * (12 - p.decide)", constraint);
+        Path classes = Javac.compiled(folder, "tutorial.Fractions", source);
+        return Ran.in(
+                folder,
+                Stream.concat(
+                                Stream.of("sweep", "tutorial.Fractions", "--classpath", classes.toString()),
+                                Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void values_that_are_allowed_and_wrong_fail_the_sweep() throws IOException {
+        Ran ran = fractions("true", "-P", "adopt=8", "-P", "decide=7..8");
+
+        assertThat(ran.out())
+                .containsPattern("adopt=8 +refuted n=\\d +proved\n")
+                .contains("proved: PROVED for all n");
+        assertThat(ran.exit()).isEqualTo(1);
+    }
+
+    @Test
+    void what_is_only_explored_is_not_called_proved() throws IOException {
+        Ran ran = fractions("p.decide > 7", "--n", "3", "-P", "adopt=4", "-P", "decide=7..8");
+
+        assertThat(ran.out())
+                .contains(
+                        "explored: EXPLORED n=3 values=2", "RESULT proved=0 explored=1 refuted=1 unknown=0 excluded=1");
+        assertThat(ran.exit()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "sweep Ate -P T=3..1|-P T=3..1 is empty; write the smaller number first",
+                "sweep Ate -P T=1-3|-P T=1-3 is not NAME=FROM..TO or NAME=VALUE, as in -P T=0..4",
+                "sweep Ate -P T=1|parameter E of Ate has no values; give it some, as in -P E=0..3",
+                "sweep Ate -P T=1 -P T=2|-P T=2: give each parameter of Ate once; it has T, E",
+                "sweep Ate -P T=0..999 -P E=0..999|-P E=0..999 makes more than 10000 points; narrow the ranges",
+                "sweep BenOr|BenOr has no parameters to sweep; make its thresholds final int fields marked @Parameter",
+                "verify Ate --stability 1|--stability compares seeds; give 2 or more, as in --stability 20"
+            })
+    void bad_ranges_are_refused(String line, String error) {
+        Ran ran = Ran.in(folder, line.split(" "));
+
+        assertThat(ran.err()).isEqualTo("error: " + error + "\n");
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+}
