@@ -28,7 +28,7 @@ final class ListCommand extends Question {
         List<List<String>> rows = new ArrayList<>();
         List<List<String>> parameters = new ArrayList<>();
         List<Object> data = new ArrayList<>();
-        rows.add(List.of("PROTOCOL", "CLASS", "ASSUMES OF EVERY ROUND", "WHAT IT IS"));
+        rows.add(List.of("PROTOCOL", "CLASS", "ASSUMES", "WHAT IT IS"));
         for (Entry entry : Catalog.entries()) {
             String assumed = entry.assumptions().isEmpty() ? "-" : String.join(", ", entry.assumptions());
             rows.add(List.of(entry.name(), synchrony(entry), assumed, entry.description()));

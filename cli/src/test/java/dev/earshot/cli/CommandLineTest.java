@@ -64,7 +64,7 @@ class CommandLineTest {
         JsonNode json = new ObjectMapper()
                 .readTree(Ran.in(folder, "list", "--format=json").out());
 
-        assertThat(lines.get(0)).matches("PROTOCOL +CLASS +ASSUMES OF EVERY ROUND +WHAT IT IS");
+        assertThat(lines.get(0)).matches("PROTOCOL +CLASS +ASSUMES +WHAT IT IS");
         for (int i = 0; i < Catalog.entries().size(); i++) {
             Entry entry = Catalog.entries().get(i);
             assertThat(lines.get(i + 1)).startsWith(entry.name() + " ").endsWith("  " + entry.description());
@@ -72,7 +72,7 @@ class CommandLineTest {
             assertThat(data.get("name").textValue()).isEqualTo(entry.name());
             assertThat(data.get("assumes")).hasSameSizeAs(entry.assumptions());
         }
-        assertThat(lines).anyMatch(line -> line.matches("  FloodMin +f  how many processes may crash, 0 <= f < n"));
+        assertThat(lines).anyMatch(line -> line.matches("  FloodMin +f +how many processes may crash, 0 <= f < n"));
         assertThat(lines.get(lines.size() - 1))
                 .isEqualTo("RESULT protocols=" + Catalog.entries().size());
         assertThat(json.at("/result/protocols").intValue())

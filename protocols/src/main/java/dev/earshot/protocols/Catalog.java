@@ -1,14 +1,21 @@
 package dev.earshot.protocols;
 
+import dev.earshot.protocols.agreement.ApproximateAgreement;
 import dev.earshot.protocols.agreement.EarlyStopping;
 import dev.earshot.protocols.agreement.FloodMin;
+import dev.earshot.protocols.agreement.FloodSet;
+import dev.earshot.protocols.agreement.LatticeAgreement;
 import dev.earshot.protocols.agreement.Renaming;
 import dev.earshot.protocols.agreement.SetAgreement;
 import dev.earshot.protocols.broadcast.EagerReliableBroadcast;
 import dev.earshot.protocols.broadcast.UniformReliableBroadcast;
+import dev.earshot.protocols.byzantine.PbftView;
+import dev.earshot.protocols.byzantine.PhaseKing;
+import dev.earshot.protocols.byzantine.Ute;
 import dev.earshot.protocols.commit.NonBlockingCommit;
 import dev.earshot.protocols.commit.ThreePhaseCommit;
 import dev.earshot.protocols.commit.TwoPhaseCommit;
+import dev.earshot.protocols.consensus.AlteredAte;
 import dev.earshot.protocols.consensus.Ate;
 import dev.earshot.protocols.consensus.BenOr;
 import dev.earshot.protocols.consensus.ChandraToueg;
@@ -20,11 +27,15 @@ import dev.earshot.protocols.consensus.Paxos;
 import dev.earshot.protocols.consensus.ShortLastVoting;
 import dev.earshot.protocols.consensus.SimplifiedCoordUniformVoting;
 import dev.earshot.protocols.consensus.UniformVoting;
+import dev.earshot.protocols.gossip.GossipCounter;
 import dev.earshot.protocols.gossip.GossipRegister;
 import dev.earshot.protocols.leader.CentralLock;
+import dev.earshot.protocols.leader.DijkstraRing;
+import dev.earshot.protocols.leader.FailureDetector;
 import dev.earshot.protocols.leader.LeaderLease;
 import dev.earshot.protocols.leader.RaftElection;
 import dev.earshot.protocols.log.ViewChange;
+import dev.earshot.protocols.log.ZabDiscovery;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +63,28 @@ public final class Catalog {
                     Paxos.class,
                     "Paxos for one slot of a log: the first coordinator proposes at once, later ones collect"),
             new Entry(
+                    AlteredAte.class,
+                    "Ate where up to alpha messages to each process are altered, n > 4 alpha",
+                    n -> n > 4 ? thresholds((2 * n + 4) / 3, 1) : thresholds(2 * n / 3, 0)),
+            new Entry(
+                    Ute.class,
+                    "UniformVoting where up to alpha messages to each process are altered",
+                    n -> n > 2 ? thresholds(n / 2 + 1, 1) : thresholds(n / 2, 0)),
+            new Entry(
+                    PhaseKing.class,
+                    "synchronous Byzantine consensus: follow f + 1 kings unless nearly all agree",
+                    n -> Map.of("f", (n - 1) / 4)),
+            new Entry(
+                    PbftView.class,
+                    "one view of PBFT: a quorum echoes the proposal, and a quorum is prepared",
+                    n -> Map.of("f", (n - 1) / 3)),
+            new Entry(
                     FloodMin.class,
                     "synchronous consensus: the smallest value heard in f + 1 rounds",
+                    n -> Map.of("f", Math.min(1, n - 1))),
+            new Entry(
+                    FloodSet.class,
+                    "synchronous agreement on all inputs that are known after f + 1 rounds",
                     n -> Map.of("f", Math.min(1, n - 1))),
             new Entry(
                     SetAgreement.class,
@@ -63,6 +94,13 @@ public final class Catalog {
                     EarlyStopping.class,
                     "FloodMin that decides after two rounds if nobody crashes",
                     n -> Map.of("f", Math.min(2, n - 1))),
+            entry(
+                    LatticeAgreement.class,
+                    "decisions contain one another: join all heard, decide when a majority agrees"),
+            new Entry(
+                    ApproximateAgreement.class,
+                    "values come close: each moves to the middle of those that it hears",
+                    n -> Map.of("range", 8)),
             entry(Renaming.class, "names from 1 to n in the order of the old ones, once all are heard"),
             entry(EagerReliableBroadcast.class, "reliable broadcast: who holds the message tells it before delivering"),
             entry(UniformReliableBroadcast.class, "uniform reliable broadcast: delivered once a majority tells it"),
@@ -78,7 +116,18 @@ public final class Catalog {
             entry(RaftElection.class, "leader election by terms: a vote is kept, and a majority of them elects"),
             entry(LeaderLease.class, "leases of two phases: a majority promises to grant no other meanwhile"),
             entry(CentralLock.class, "mutual exclusion by a coordinator, which gives one lock to one after the other"),
+            entry(DijkstraRing.class, "a token in a ring that stabilises itself"),
+            new Entry(
+                    FailureDetector.class,
+                    "heartbeats: who is silent for some rounds is suspected",
+                    n -> Map.of("patience", 1)),
+            entry(
+                    ZabDiscovery.class,
+                    "Zab's discovery: a leader establishes an epoch above all that a majority promised"),
             entry(ViewChange.class, "Viewstamped Replication, one slot: a new primary takes over the latest log"),
+            entry(
+                    GossipCounter.class,
+                    "a counter kept by gossip: each counts for itself, and keeps the most heard of others"),
             entry(
                     GossipRegister.class,
                     "a register kept by gossip: read once a majority holds the value or a later one"));
@@ -111,6 +160,14 @@ public final class Catalog {
         Map<String, Integer> thresholds = new LinkedHashMap<>();
         thresholds.put("T", 2 * n / 3);
         thresholds.put("E", 2 * n / 3);
+        return thresholds;
+    }
+
+    private static Map<String, Integer> thresholds(int both, int alpha) {
+        Map<String, Integer> thresholds = new LinkedHashMap<>();
+        thresholds.put("T", both);
+        thresholds.put("E", both);
+        thresholds.put("alpha", alpha);
         return thresholds;
     }
 }

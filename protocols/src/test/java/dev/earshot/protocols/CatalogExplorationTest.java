@@ -160,6 +160,34 @@ class CatalogExplorationTest {
                         2,
                         ExplorationOptions.of(2).withRounds(4),
                         Set.of(Keeps.ROUND_NUMBER, Keeps.COORDINATOR, Keeps.ONE_COORDINATOR)),
+                Arguments.of("AlteredAte", 2, ExplorationOptions.of(2), Set.of()),
+                Arguments.of("Ute", 2, ExplorationOptions.of(2), Set.of()),
+                Arguments.of(
+                        "PhaseKing",
+                        2,
+                        ExplorationOptions.of(2).withRounds(4),
+                        Set.of(Keeps.ROUND_NUMBER, Keeps.ALIVE)),
+                Arguments.of(
+                        "PbftView",
+                        2,
+                        ExplorationOptions.of(2).withRounds(4),
+                        Set.of(Keeps.ROUND_NUMBER, Keeps.ALIVE, Keeps.COORDINATOR, Keeps.ONE_COORDINATOR)),
+                Arguments.of(
+                        "FloodSet", 2, ExplorationOptions.of(2).withRounds(3), Set.of(Keeps.ROUND_NUMBER, Keeps.ALIVE)),
+                Arguments.of("LatticeAgreement", 2, ExplorationOptions.of(2), Set.of()),
+                Arguments.of("ApproximateAgreement", 3, ExplorationOptions.of(3), Set.of()),
+                Arguments.of("DijkstraRing", 2, ExplorationOptions.of(2), Set.of()),
+                Arguments.of(
+                        "FailureDetector",
+                        2,
+                        ExplorationOptions.of(2).withRounds(3),
+                        Set.of(Keeps.ROUND_NUMBER, Keeps.ALIVE)),
+                Arguments.of(
+                        "ZabDiscovery",
+                        2,
+                        ExplorationOptions.of(2).withRounds(6),
+                        Set.of(Keeps.ROUND_NUMBER, Keeps.COORDINATOR)),
+                Arguments.of("GossipCounter", 2, ExplorationOptions.of(2), Set.of()),
                 Arguments.of("GossipRegister", 3, ExplorationOptions.of(3), Set.of()),
                 Arguments.of(
                         "ViewChange",
@@ -225,7 +253,13 @@ class CatalogExplorationTest {
                         "FloodMin",
                         "EarlyStopping",
                         "NonBlockingCommit",
-                        "ThreePhaseCommit");
+                        "ThreePhaseCommit",
+                        "AlteredAte",
+                        "Ute",
+                        "PhaseKing",
+                        "PbftView",
+                        "FloodSet",
+                        "ApproximateAgreement");
     }
 
     @ParameterizedTest
@@ -236,6 +270,11 @@ class CatalogExplorationTest {
         "ChandraToueg, 3",
         "BenOr, 2",
         "FloodMin, 3",
+        "FloodSet, 2",
+        "AlteredAte, 2",
+        "PhaseKing, 2",
+        "PbftView, 2",
+        "ApproximateAgreement, 2",
         "EarlyStopping, 3",
         "NonBlockingCommit, 2",
         "ThreePhaseCommit, 3"

@@ -118,7 +118,9 @@ class CatalogTest {
         String safe = switch (entry.synchrony()) {
             case SAFE_ALWAYS -> "always";
             case WAITING -> "waiting: " + String.join(", ", entry.assumptions());
-            case SYNCHRONOUS -> "synchronous: " + String.join(", ", entry.assumptions());
+            case SYNCHRONOUS ->
+                (entry.load(4, Map.of()).isAltered() ? "value faults: " : "synchronous: ")
+                        + String.join(", ", entry.assumptions());
         };
         return String.format(
                 Locale.ROOT,

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * No invariant is idle: without it, another claim does not follow. It shows too that {@link Inductiveness} can fail.
  */
 class NecessityTest {
-    /** Invariants that are wanted for themselves. */
+    /** Invariants that are wanted for themselves, or against overflows, which no random state comes near. */
     private static final Set<String> GOALS = Set.of(
             "validity",
             "commit validity",
@@ -26,10 +26,18 @@ class NecessityTest {
             "all hold what is delivered by one that all heard of",
             "terms are of phases so far",
             "leases do not overlap",
+            "comparability",
+            "an epoch has one leader",
+            "who is alive and beats is never silent",
+            "numbers are in range",
+            "counters have n + 1 states",
+            "epochs are of rounds so far",
             "no two enter in one phase");
 
+    /** The random steps alter no messages, so they cannot tell what algorithms for altered ones need. */
     private static Stream<Entry> entries() {
-        return Catalog.entries().stream();
+        return Catalog.entries().stream()
+                .filter(entry -> !entry.load(3, Map.of()).isAltered());
     }
 
     @ParameterizedTest

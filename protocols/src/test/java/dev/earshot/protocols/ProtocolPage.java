@@ -132,11 +132,17 @@ final class ProtocolPage {
     private String block(String start) {
         Matcher block = Pattern.compile("(?:    /\\*\\*(?:(?!\\*/)[\\s\\S])*\\*/\n)?    " + Pattern.quote(start)
                         + "[\\s\\S]*?\n    }\n")
-                .matcher(text);
+                .matcher(text + inherited());
         if (!block.find()) {
             throw new AssertionError(source + " has no \"" + start + "\"");
         }
         return block.group();
+    }
+
+    /** The source of the algorithm that this one extends, if any. */
+    private String inherited() {
+        Path parent = source.resolveSibling(entry.type().getSuperclass().getSimpleName() + ".java");
+        return Files.exists(parent) ? read(parent) : "";
     }
 
     private static String between(String text, String start, String end) {

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -43,7 +44,9 @@ class RandomClosingTest {
             run(Catalog.find(name).orElseThrow().load(n, Map.of()), n, seed);
         }
 
-        boolean synchronous = Catalog.find(name).orElseThrow().synchrony() == Spec.Synchrony.SYNCHRONOUS;
+        // these two assume only that few messages are altered, and no timeout alters one
+        boolean synchronous = Catalog.find(name).orElseThrow().synchrony() == Spec.Synchrony.SYNCHRONOUS
+                && !Set.of("AlteredAte", "PbftView").contains(name);
         assertThat(closed).isGreaterThan(SEEDS * 5);
         assertThat(byTimer).isGreaterThan(SEEDS);
         assertThat(broken > 0).as(broken + " runs broke an assumption").isEqualTo(synchronous);

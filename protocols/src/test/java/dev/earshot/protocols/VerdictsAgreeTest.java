@@ -89,8 +89,15 @@ class VerdictsAgreeTest {
 
     private static int largest(Entry entry) {
         return switch (entry.name()) {
-            case "LastVoting", "ShortLastVoting", "Paxos", "ViewChange" -> 2;
-            case "ChandraToueg", "NewAlgorithm" -> 3;
+            case "LastVoting",
+                    "ShortLastVoting",
+                    "Paxos",
+                    "ViewChange",
+                    "PbftView",
+                    "FailureDetector",
+                    "ZabDiscovery",
+                    "GossipCounter" -> 2;
+            case "ChandraToueg", "NewAlgorithm", "LatticeAgreement", "FloodSet", "DijkstraRing" -> 3;
             default -> 4;
         };
     }

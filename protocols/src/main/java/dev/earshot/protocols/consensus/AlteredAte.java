@@ -21,12 +21,12 @@ import dev.earshot.specs.heardof.ValueFaults;
  *
  * @param <V> the values
  */
-final class AlteredAte<V extends Comparable<V>> extends Ate<V> {
+public final class AlteredAte<V extends Comparable<V>> extends Ate<V> {
     @Parameter("of the messages that a process receives in a round, at most alpha are altered, alpha >= 0")
     final int alpha;
 
     /** Adopts when more than T are heard, decides when more than E agree, tolerates alpha altered messages. */
-    AlteredAte(int T, int E, int alpha) {
+    public AlteredAte(int T, int E, int alpha) {
         super(T, E);
         this.alpha = alpha;
     }
@@ -42,6 +42,10 @@ final class AlteredAte<V extends Comparable<V>> extends Ate<V> {
             spec.invariant(
                     "a decision has more than E - alpha behind it",
                     g -> g.forAll(p -> !p.decided() || g.count(q -> q.x.equals(p.decision())) + p.alpha > p.E));
+            spec.invariant(
+                    "one input is kept",
+                    (init, now) -> init.exists(p -> init.exists(q -> !p.x.equals(q.x)))
+                            || now.forAll(p -> init.at(p).x.equals(p.x)));
             spec.property("unanimity", Consensus.unanimity(p -> p.x));
             spec.property("agreement", Consensus.agreement());
             spec.step("irrevocability", Consensus.irrevocability());

@@ -10,19 +10,11 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,21 +41,6 @@ class AlteredAteTest {
         run.step(HeardOfSets.complete(5).altering(List.of(new Altered(Pid.of(0), Pid.of(1), 0))));
 
         assertThat(run.now().processes()).extracting(p -> p.decided()).containsExactly(false, true, true, true, true);
-    }
-
-    @Test
-    void agreement_and_irrevocability_are_proved_for_every_n() {
-        Prover prover = new Prover(Settings.USUAL);
-        TransitionSystem system =
-                Reader.create().read(protocol(4, 4, 1)).orElseThrow().withClaims(Set.of("agreement", "irrevocability"));
-
-        for (Obligation obligation : Obligations.of(system)) {
-            if (obligation.kind() != Obligation.Kind.POSSIBLE) {
-                assertThat(prover.proveForAll(obligation.alternatives().get(0)))
-                        .as(obligation.name())
-                        .isInstanceOf(Outcome.Proved.class);
-            }
-        }
     }
 
     @ParameterizedTest

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,24 +26,9 @@ class MutationTest {
     private static final String VACUOUS = "vacuous  ";
     private static final String UNKNOWN = "unknown  ";
 
-    /** Of their mutants nobody has said yet which are no mistakes. */
-    private static final Set<String> OPEN = Set.of(
-            "Paxos",
-            "SetAgreement",
-            "EarlyStopping",
-            "Renaming",
-            "EagerReliableBroadcast",
-            "UniformReliableBroadcast",
-            "NonBlockingCommit",
-            "ThreePhaseCommit",
-            "RaftElection",
-            "LeaderLease",
-            "CentralLock",
-            "ViewChange",
-            "GossipRegister");
-
+    /** The algorithms of whose mutants somebody has said which are no mistakes. */
     static Stream<String> names() {
-        return Catalog.names().stream().filter(name -> !OPEN.contains(name));
+        return Catalog.names().stream().filter(name -> Catalog.class.getResource("mutants/" + name + ".txt") != null);
     }
 
     /** One in so many, of algorithms whose mutants are decided quickly. */

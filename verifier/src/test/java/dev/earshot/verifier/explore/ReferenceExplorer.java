@@ -11,6 +11,7 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Content;
+import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.GlobalState;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Thrown;
@@ -298,12 +299,15 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
         return false;
     }
 
-    /** The sets with every message that is heard as it was sent, or as any other input, if messages may be altered. */
+    /** The sets with every message that is heard as it was sent, or as any other, if messages may be altered. */
     private List<HeardOfSets> transmissions(State state, HeardOfSets sets) {
         List<List<HeardOfSets.Altered>> all = List.of(List.of());
         if (!setup.protocol().isAltered()) {
             return List.of(sets);
         }
+        List<Object> others = Domains.ofMessages(
+                        setup.protocol(), state.round() % setup.roundsPerPhase(), n, setup.domain())
+                .values();
         place(state.locals(), state.round(), hosts);
         for (int q = 0; q < n; q++) {
             sent.get(q).clear();
@@ -314,7 +318,7 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
                     continue;
                 }
                 List<List<HeardOfSets.Altered>> more = new ArrayList<>(all);
-                for (Object other : setup.domain()) {
+                for (Object other : others) {
                     for (List<HeardOfSets.Altered> before :
                             other.equals(message) ? List.<List<HeardOfSets.Altered>>of() : all) {
                         List<HeardOfSets.Altered> longer = new ArrayList<>(before);

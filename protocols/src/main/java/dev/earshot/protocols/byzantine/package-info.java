@@ -1,0 +1,2 @@
+/** Agreement where messages may be altered. */
+package dev.earshot.protocols.byzantine;

@@ -1,0 +1,147 @@
+package dev.earshot.protocols;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.explore.Explorer;
+import dev.earshot.verifier.explore.answer.Exploration;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Algorithms with one phrase of their source changed. A run breaks each; the shortest one stands in {@code variants.txt} beside this test.
+ */
+class BrokenVariantsTest {
+    @TempDir
+    Path folder;
+
+    /** @param n a number of processes among which the claim breaks */
+    private record Variant(String algorithm, int n, String claim, String right, String wrong) {}
+
+    private static final List<Variant> VARIANTS = List.of(
+            new Variant("Ute", 3, "validity", "in.countOf(Vote.TRUE) > alpha", "in.countOf(Vote.FALSE) > alpha"),
+            new Variant("Ute", 5, "agreement", "in.countOf(Vote.TRUE) > E", "in.countOf(Vote.TRUE) >= alpha"),
+            new Variant("Ute", 5, "validity", "in.countOf(Vote.TRUE) > alpha", "in.countOf(Vote.TRUE) > 0"),
+            new Variant("PhaseKing", 5, "agreement", "inTurn(phase())", "inTurn(0)"),
+            new Variant("PhaseKing", 5, "agreement", "n() + 2 * f", "n()"),
+            new Variant("PhaseKing", 5, "validity", "if (!firm)", "if (true)"),
+            new Variant(
+                    "PbftView",
+                    2,
+                    "more than f are prepared for a decision",
+                    "prepared && isBacked(in)",
+                    "proposal.isPresent()"),
+            new Variant("PbftView", 4, "the prepared agree", "> n() + f", ">= n()"),
+            new Variant("PbftView", 4, "the prepared agree", "atMostLiars", "atMostAltered"),
+            new Variant("FloodSet", 3, "agreement", "round() == f)", "round() == f - 1)"),
+            new Variant("FloodSet", 2, "validity", "q == id() ?", "true ?"),
+            new Variant("FloodSet", 3, "agreement", "synchronousCrash", "sendOmission"),
+            new Variant(
+                    "LatticeAgreement",
+                    2,
+                    "comparability",
+                    "2 * in.countOf(proposal) > n()",
+                    "2 * in.countOf(proposal) >= n()"),
+            new Variant("LatticeAgreement", 2, "comparability", "in.countOf(proposal)", "in.size()"),
+            new Variant("LatticeAgreement", 2, "validity", "proposal.or(in.union(set -> set))", "in.union(set -> set)"),
+            new Variant(
+                    "ApproximateAgreement", 2, "validity", "(in.min() + in.max()) / 2", "(in.min() + in.max()) / 3"),
+            new Variant(
+                    "ApproximateAgreement",
+                    2,
+                    "decisions differ by 1 at most",
+                    "(in.min() + in.max()) / 2",
+                    "in.min()"),
+            new Variant("ApproximateAgreement", 2, "decisions differ by 1 at most", "noSplit", "nonEmpty"),
+            new Variant("DijkstraRing", 3, "closure", "&& hasToken(in.from(left()))", ""),
+            new Variant(
+                    "DijkstraRing",
+                    3,
+                    "closure",
+                    "position() > 0 ? in.from(left())",
+                    "position() > 1 ? in.from(left())"),
+            new Variant("DijkstraRing", 3, "the token moves on", "out.send(right(), x)", "out.send(left(), x)"),
+            new Variant("FailureDetector", 1, "accuracy", "in.has(q) ? 0", "!in.has(q) ? 0"),
+            new Variant("FailureDetector", 1, "eventual accuracy", "in.has(q) ? 0", "in.has(q) ? silence.get(q)"),
+            new Variant("FailureDetector", 2, "completeness", "in.has(q) ? 0", "!in.isEmpty() ? 0"),
+            new Variant("ZabDiscovery", 2, "an epoch has one leader", "in.isMajority()", "!in.isEmpty()"),
+            new Variant("ZabDiscovery", 2, "an epoch has one leader", "promised = in.from(coord());", ""),
+            new Variant(
+                    "ZabDiscovery",
+                    3,
+                    "a leader lacks nothing that a majority has",
+                    "decide(in.max())",
+                    "decide(history)"),
+            new Variant(
+                    "GossipCounter",
+                    2,
+                    "counts only grow",
+                    "Math.max(counts.get(q), in.max(m -> m.get(q)))",
+                    "in.max(m -> m.get(q))"),
+            new Variant(
+                    "GossipCounter",
+                    1,
+                    "nothing is counted twice",
+                    "Math.max(counts.get(q),",
+                    "Math.addExact(counts.get(q),"),
+            new Variant("GossipCounter", 2, "the copies converge", "in.max(", "in.min("));
+
+    @Test
+    void a_run_breaks_each_variant() throws Exception {
+        List<String> arguments = new ArrayList<>(
+                List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", folder.toString()));
+        for (int i = 0; i < VARIANTS.size(); i++) {
+            arguments.add(written(VARIANTS.get(i), "variant" + i).toString());
+        }
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
+                .isZero();
+
+        StringBuilder runs = new StringBuilder();
+        try (URLClassLoader loader = new URLClassLoader(
+                new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
+            for (int i = 0; i < VARIANTS.size(); i++) {
+                Variant variant = VARIANTS.get(i);
+                runs.append("%s with `%s` for `%s` breaks \"%s\"\n"
+                                .formatted(variant.algorithm(), variant.wrong(), variant.right(), variant.claim()))
+                        .append(run(variant, loader.loadClass("variant" + i + "." + variant.algorithm())))
+                        .append('\n');
+            }
+        }
+        Golden.assertSame("variants.txt", runs.toString());
+        assertThat(runs).doesNotContain("no run");
+    }
+
+    private Path written(Variant variant, String home) throws IOException {
+        Class<?> type = Catalog.find(variant.algorithm()).orElseThrow().type();
+        String source = Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
+        assertThat(source).contains(variant.right());
+        return Files.writeString(
+                Files.createDirectory(folder.resolve(home)).resolve(variant.algorithm() + ".java"),
+                source.replace(type.getPackageName(), home).replace(variant.right(), variant.wrong()));
+    }
+
+    private static String run(Variant variant, Class<?> type) {
+        Protocol<?> protocol = Protocol.of(
+                type, Catalog.find(variant.algorithm()).orElseThrow().defaults(variant.n()));
+        ExplorationOptions options = ExplorationOptions.of(variant.n())
+                .withValues(variant.n() < 4 ? 3 : 2)
+                .withClaims(variant.claim())
+                .withThreads(1);
+        for (int rounds = 2; rounds <= 6; rounds += 2) {
+            if (Explorer.explore(protocol, options.withRounds(rounds)) instanceof Exploration.Refuted refuted) {
+                assertThat(refuted.counterexamples().get(0).claim()).startsWith(variant.claim());
+                return refuted.counterexamples().get(0).trace().table();
+            }
+        }
+        return "no run";
+    }
+}
