@@ -97,7 +97,13 @@ class VerdictsAgreeTest {
                     "FailureDetector",
                     "ZabDiscovery",
                     "GossipCounter" -> 2;
-            case "ChandraToueg", "NewAlgorithm", "LatticeAgreement", "FloodSet", "DijkstraRing" -> 3;
+            case "ChandraToueg",
+                    "NewAlgorithm",
+                    "LatticeAgreement",
+                    "FloodSet",
+                    "DijkstraRing",
+                    "EagerReliableBroadcast" -> 3;
+            case "Ute" -> 5;
             default -> 4;
         };
     }
