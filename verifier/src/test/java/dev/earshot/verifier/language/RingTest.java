@@ -9,6 +9,10 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.answer.Induction;
@@ -97,5 +101,15 @@ class RingTest {
 
         assertThat(((Induction.Exhausted) found).why())
                 .startsWith("nothing broken was found, but a round leads to at=3, from which no round was tried");
+    }
+
+    @Test
+    void an_overflow_that_depends_on_a_neighbour_is_left_open() {
+        Protocol<?> ring = still(spec -> spec.property("small", g -> g.forAll(p -> g.at(p.left()).at + 1 > 0)));
+
+        assertThat(new Verifier(Options.usual().validating(20).quickly(), Progress.none(), Reader.create())
+                        .verify(ring)
+                        .exitCode())
+                .isEqualTo(2);
     }
 }

@@ -104,7 +104,7 @@ public final class Structure {
         if (function == Function.N) {
             return Optional.of(new Value.Int(n));
         }
-        if (function.role() == Role.RING) {
+        if (function.role() == Role.RING && arguments.size() == 1) {
             return Optional.of(
                     arguments.get(0) instanceof Value.Process process
                             ? new Value.Int(process.index())
