@@ -63,7 +63,8 @@ final class Advice {
                 .map(StateVariable::name)
                 .toList();
         if (!fields.isEmpty()) {
-            sentences.add("it depends on " + String.join(", ", fields) + ", of which no invariant says anything");
+            sentences.add("it depends on " + String.join(", ", fields)
+                    + ", of which no invariant says anything (earshot infer looks for one)");
         }
         return String.join("; ", sentences);
     }

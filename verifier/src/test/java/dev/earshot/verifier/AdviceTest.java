@@ -91,7 +91,7 @@ class AdviceTest {
         Obligation shut = obligation(told, "Show keeps: few are shown");
 
         assertThat(new Advice(silent).missing(open))
-                .isEqualTo("it depends on counted, of which no invariant says anything");
+                .isEqualTo("it depends on counted, of which no invariant says anything (earshot infer looks for one)");
         assertThat(prover.prove(open.alternatives().get(0))).isInstanceOf(Outcome.Refuted.class);
         assertThat(new Advice(told).missing(shut)).isEmpty();
         assertThat(prover.prove(shut.alternatives().get(0))).isInstanceOf(Outcome.Proved.class);

@@ -227,6 +227,6 @@ class RestingTest {
                                         "it speaks of who is alive, of whom no invariant says anything: an invariant is missing of"
                                                 + " what those that are alive have in common, or of how many are not, such as"
                                                 + " g -> g.forAll(p -> g.count(q -> !g.alive(q)) <= p.f); it depends on busy, of"
-                                                + " which no invariant says anything"));
+                                                + " which no invariant says anything (earshot infer looks for one)"));
     }
 }
