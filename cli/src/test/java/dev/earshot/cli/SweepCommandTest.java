@@ -29,10 +29,10 @@ class SweepCommandTest {
 
     @Test
     void values_that_are_allowed_and_wrong_fail_the_sweep() throws IOException {
-        Ran ran = fractions("true", "-P", "adopt=8", "-P", "decide=7..8");
+        Ran ran = fractions("p.n() < 10", "-P", "adopt=8", "-P", "decide=7..8");
 
         assertThat(ran.out())
-                .containsPattern("adopt=8 +refuted n=\\d +proved\n")
+                .containsPattern("adopt=8 +refuted n=\\d +proved n=1..9\n")
                 .contains("proved: PROVED for all n");
         assertThat(ran.exit()).isEqualTo(1);
     }

@@ -5,6 +5,7 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.variation.Sweep;
 import dev.earshot.verifier.variation.Sweep.Finding;
 import dev.earshot.verifier.variation.Sweep.Point;
 import java.util.ArrayList;
@@ -41,8 +42,8 @@ record SweepAnswer(Protocol<?> protocol, Integer n, Set<String> claims, List<Poi
         Exit exit = counting.contains(Finding.REFUTED)
                 ? Exit.REFUTED
                 : counting.contains(Finding.UNKNOWN) ? Exit.UNDECIDED : Exit.HOLDS;
-        String head = "SWEPT " + protocol.name() + "   " + (n == null ? "every n" : "n=" + n) + ", "
-                + String.join(", ", claims);
+        String head = "SWEPT " + protocol.name() + "   " + (n == null ? "every n that the constraints allow" : "n=" + n)
+                + ", " + String.join(", ", claims);
         return new Answer(exit, head + "\n\n" + table() + "\n" + notes(), data, summary);
     }
 
@@ -63,7 +64,7 @@ record SweepAnswer(Protocol<?> protocol, Integer n, Set<String> claims, List<Poi
                     + point.run()
                             .filter(run -> n == null)
                             .map(run -> " n=" + run.schedule().n())
-                            .orElse("");
+                            .orElseGet(() -> restriction(point));
             rows.computeIfAbsent(
                             "  " + String.join(" ", values.subList(0, values.size() - 1)),
                             head -> new ArrayList<>(List.of(head)))
@@ -71,6 +72,20 @@ record SweepAnswer(Protocol<?> protocol, Integer n, Set<String> claims, List<Poi
         }
         return Table.of(Stream.concat(Stream.of(List.copyOf(columns)), rows.values().stream())
                 .toList());
+    }
+
+    /** For which n the constraints allow what is proved, if not for all. */
+    private String restriction(Point point) {
+        if (n != null || point.finding() != Finding.PROVED || !point.isAllowed()) {
+            return "";
+        }
+        List<Integer> groups = Sweep.groups(protocol.withParameters(point.parameters()));
+        int least = groups.get(0);
+        int most = groups.get(groups.size() - 1);
+        if (groups.size() <= most - least) {
+            return " for some n";
+        }
+        return most < Sweep.LARGEST_GROUP ? " n=" + least + ".." + most : least > 1 ? " n>=" + least : "";
     }
 
     private String notes() {

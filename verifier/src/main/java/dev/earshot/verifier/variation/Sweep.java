@@ -80,8 +80,7 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
      */
     public Point forEveryGroup(Map<String, Integer> values) {
         Protocol<P> member = family.withParameters(values).fixed();
-        boolean isAllowed = IntStream.rangeClosed(1, LARGEST_GROUP)
-                .anyMatch(n -> member.brokenConstraint(n).isEmpty());
+        boolean isAllowed = !groups(member).isEmpty();
         Report report = verifier.verify(isAllowed ? member : unconstrained(member), claims);
         for (ClaimReport claim : asked(report)) {
             if (claim.verdict() instanceof Verdict.Refuted refuted) {
@@ -121,6 +120,14 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
         } catch (ProtocolException | IllegalArgumentException e) {
             return new Point(values, isAllowed, Finding.UNKNOWN, e.getMessage(), Optional.empty());
         }
+    }
+
+    /** The sizes, up to {@link #LARGEST_GROUP}, of the groups that the constraints allow. */
+    public static List<Integer> groups(Protocol<?> member) {
+        return IntStream.rangeClosed(1, LARGEST_GROUP)
+                .filter(n -> member.brokenConstraint(n).isEmpty())
+                .boxed()
+                .toList();
     }
 
     /** Makes running and later questions end soon; callable from any thread. */
