@@ -73,12 +73,12 @@ public abstract class RoundProcess<I, O> {
         return bound().coordinators.of(number);
     }
 
-    /** The place of this process in the ring p0, p1, …, from 0 to n - 1.  */
+    /** The place of this process in the ring p0, p1, …, from 0 to n - 1. */
     public final int position() {
         return id().index();
     }
 
-    /** The process at this position modulo n. Unlike of {@link #rotating}, a proof knows that n numbers in a row give each process once. */
+    /** The process at this position modulo n. A proof knows that, while {@link #rotating} is any process there. */
     public final Pid inTurn(int number) {
         return Pid.of(Math.floorMod(number, n()));
     }

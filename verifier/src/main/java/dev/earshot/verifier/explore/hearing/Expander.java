@@ -345,7 +345,8 @@ public final class Expander<P extends RoundProcess<?, ?>> {
         return choices[p].heard()[taken[p]] & ~choices[p].safe()[taken[p]];
     }
 
-    /** * By process, the local state in which it ends the round given last, {@link LocalStep#FAILED} where its update throws; null if
+    /**
+     * By process, the local state in which it ends the round given last, {@link LocalStep#FAILED} where its update throws; null if
      * a send does, so that nobody moves.
      */
     public int[] moved() {
