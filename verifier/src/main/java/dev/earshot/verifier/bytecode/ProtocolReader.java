@@ -169,7 +169,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             }
         });
         heap.forEach((key, value) -> requireAsInSample((Field) key, value));
-        model.derive(heap);
+        model.derive(heap, machine.target.defined);
         heap.keySet().removeIf(key -> key instanceof Field field && !isVariable(field));
         return heap;
     }

@@ -13,6 +13,7 @@ import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.transition.Definedness;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -97,6 +98,12 @@ final class Fields {
         }
         Field field = field(step, instruction, false);
         if (target instanceof Val.Process process) {
+            if (machine.target.kind == Target.Kind.CLAIM) {
+                // the constructor's own obligations assume the constraints, so a constraint cannot rely on them
+                for (Definedness each : machine.model.inRange(field)) {
+                    machine.target.requireInRange(each.closed(), each.what(), step.path(), step.site());
+                }
+            }
             return machine.model.read(process, field, step.frame().heap);
         }
         if (target instanceof Val.Allocated allocated) {

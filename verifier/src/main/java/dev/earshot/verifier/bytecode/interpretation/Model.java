@@ -17,6 +17,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.StateVariable;
 import java.lang.reflect.Field;
@@ -35,6 +36,8 @@ public final class Model {
     private final Map<Field, Function> parameters = new LinkedHashMap<>();
     /** Final fields that the constructor computes from the parameters. */
     private final Map<Field, Val> derived = new HashMap<>();
+    /** What must hold so that the constructor computes them without an overflow. */
+    private List<Definedness> derivedInRange = List.of();
 
     private final Optional<Layout> input;
     private final Layouts layouts;
@@ -175,8 +178,14 @@ public final class Model {
         return heap;
     }
 
-    /** Keeps what the constructor computed for final fields. */
-    public void derive(Map<Object, Val> heap) {
+    /** What must hold so that the field has the value that was derived for it; nothing, if it is not derived. */
+    List<Definedness> inRange(Field field) {
+        return derived.containsKey(field) ? derivedInRange : List.of();
+    }
+
+    /** Keeps what the constructor computed for final fields, and its obligations against overflows. */
+    public void derive(Map<Object, Val> heap, List<Definedness> defined) {
+        derivedInRange = defined.stream().filter(Definedness::isInRange).toList();
         heap.forEach((key, value) -> {
             if (key instanceof Field field && !variables.containsKey(field)) {
                 derived.put(field, value);

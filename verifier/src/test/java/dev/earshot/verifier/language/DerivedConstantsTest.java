@@ -1,0 +1,87 @@
+package dev.earshot.verifier.language;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Parameter;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DerivedConstantsTest {
+    /** With f = 3000 the limit wraps around to a negative number. */
+    static final class Scaled extends RoundProcess<Void, Boolean> {
+        @Parameter("the factor")
+        final int f;
+
+        final int limit;
+        boolean negative;
+
+        Scaled(int f) {
+            this.f = f;
+            limit = f * 1_000_000;
+        }
+
+        @Override
+        protected void init(Void input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Look());
+        }
+
+        @Override
+        protected Optional<Boolean> output() {
+            return Optional.empty();
+        }
+
+        final class Look extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(true);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                negative = limit < 0;
+            }
+        }
+    }
+
+    private static int exitCode(Specification<Scaled> premises) {
+        Protocol<Scaled> protocol = Protocol.of(() -> new Scaled(1), spec -> {
+            premises.specify(spec);
+            spec.invariant("never negative", g -> g.none(p -> p.negative));
+        });
+        return new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
+                .verify(protocol)
+                .exitCode();
+    }
+
+    @Test
+    void a_constraint_on_a_constant_does_not_hide_its_overflow() {
+        assertThat(exitCode(spec -> spec.constrain("small", p -> p.f >= 0 && p.limit <= 5_000_000)))
+                .isIn(1, 2);
+    }
+
+    @Test
+    void nor_does_what_is_given_of_it() {
+        assertThat(exitCode(spec -> spec.given("small", g -> g.forAll(p -> p.f >= 0 && p.limit <= 5_000_000))))
+                .isIn(1, 2);
+    }
+
+    @Test
+    void a_constraint_that_bounds_the_parameter_first_is_enough() {
+        assertThat(exitCode(spec -> spec.constrain("small", p -> p.f >= 0 && p.f <= 9 && p.limit <= 5_000_000)))
+                .isZero();
+    }
+}
