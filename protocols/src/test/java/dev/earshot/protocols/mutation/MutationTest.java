@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,9 +27,35 @@ class MutationTest {
     private static final String VACUOUS = "vacuous  ";
     private static final String UNKNOWN = "unknown  ";
 
-    /** The algorithms of whose mutants somebody has said which are no mistakes. */
+    /** Of their mutants nobody has said yet which are no mistakes. */
+    private static final Set<String> OPEN = Set.of(
+            "Paxos",
+            "SetAgreement",
+            "EarlyStopping",
+            "Renaming",
+            "EagerReliableBroadcast",
+            "UniformReliableBroadcast",
+            "NonBlockingCommit",
+            "ThreePhaseCommit",
+            "RaftElection",
+            "LeaderLease",
+            "CentralLock",
+            "ViewChange",
+            "GossipRegister",
+            "AlteredAte",
+            "Ute",
+            "PhaseKing",
+            "PbftView",
+            "FloodSet",
+            "LatticeAgreement",
+            "ApproximateAgreement",
+            "DijkstraRing",
+            "FailureDetector",
+            "ZabDiscovery",
+            "GossipCounter");
+
     static Stream<String> names() {
-        return Catalog.names().stream().filter(name -> Catalog.class.getResource("mutants/" + name + ".txt") != null);
+        return Catalog.names().stream().filter(name -> !OPEN.contains(name));
     }
 
     /** One in so many, of algorithms whose mutants are decided quickly. */

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LargeCodeTest {
-    private static final int BRANCHES = 200;
+    private static final int BRANCHES = 300;
 
     @TempDir
     Path folder;
