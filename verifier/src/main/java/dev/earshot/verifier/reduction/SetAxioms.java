@@ -53,7 +53,7 @@ final class SetAxioms {
         axioms.add(axiom("wit", List.of(S), or(le(card(S), integer(0)), in(inside, S)), card(S)));
         axioms.add(axiom("co-wit", List.of(S), or(ge(card(S), n()), not(in(outside, S))), card(S)));
         if (tier == Tier.TRIPLES) {
-            axioms.addAll(List.of(ofTwoSets().get(0), union()));
+            axioms.addAll(List.of(larger(), union()));
             axioms.addAll(ofThreeSets());
             return axioms;
         }
@@ -68,18 +68,19 @@ final class SetAxioms {
         return axioms;
     }
 
-    private static List<Clause> ofTwoSets() {
+    /** A set that is larger than another has a member outside it. */
+    private static Clause larger() {
         Term more = witness("more", S, T);
+        return axiom(
+                "sub", List.of(S, T), or(le(card(S), card(T)), and(in(more, S), not(in(more, T)))), card(S), card(T));
+    }
+
+    private static List<Clause> ofTwoSets() {
         Term common = witness("common", S, T);
         Term neither = witness("neither", S, T);
         Term gained = witness("gained", S, T);
         return List.of(
-                axiom(
-                        "sub",
-                        List.of(S, T),
-                        or(le(card(S), card(T)), and(in(more, S), not(in(more, T)))),
-                        card(S),
-                        card(T)),
+                larger(),
                 axiom(
                         "overlap",
                         List.of(S, T),
