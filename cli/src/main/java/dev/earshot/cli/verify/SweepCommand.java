@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class SweepCommand extends Question {
     private static final Pattern RANGE = Pattern.compile("([^=]+)=(-?\\d{1,7})(?:\\.\\.(-?\\d{1,7}))?");
-    private static final int LARGEST_GROUP = 16;
+    private static final int LARGEST_EXPLORED = 16;
     private static final int MOST = 10_000;
 
     @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
@@ -71,8 +71,8 @@ public final class SweepCommand extends Question {
     @Override
     protected Answer answer(Console console) throws InterruptedException {
         Class<?> type = Protocols.find(name, classPath.get(console));
-        if (n != null && n > LARGEST_GROUP) {
-            throw new InputException("--n " + n + " is too large to explore; give at most " + LARGEST_GROUP
+        if (n != null && n > LARGEST_EXPLORED) {
+            throw new InputException("--n " + n + " is too large to explore; give at most " + LARGEST_EXPLORED
                     + ", or leave --n out to verify for every n");
         }
         List<Map<String, Integer>> grid = grid(type);

@@ -42,8 +42,8 @@ final class Arrivals {
     }
 
     /**
-     * The same as one premise. What it says of counts follows from the rest, so small groups never miss it, and by itself it would be
-     * left out of proofs. It helps only where it is assumed how many each process safely hears of.
+     * The facts of {@link #of}, joined into one premise. Those on counts follow from the others, so pruning would drop them if they
+     * stood alone. They are included only if an assumption counts the senders that a process safely hears of.
      */
     static List<Labelled> premises(RoundRelation relation, List<Labelled> operators, Term assumed) {
         Set<Term> counts = new LinkedHashSet<>();

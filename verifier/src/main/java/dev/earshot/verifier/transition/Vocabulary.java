@@ -17,7 +17,7 @@ public final class Vocabulary {
     public static final Function HEARD = Function.of("ho", List.of(Sort.PID, Sort.PID), Sort.BOOL, Role.HEARD);
     /** {@code sho(p, q)}: p hears of q, and what it hears was sent. Only where messages may be altered. */
     public static final Function SAFELY_HEARD = HEARD.as("sho", Role.HEARD);
-    /** {@code alive(p)}: p was heard of by every process in every earlier round. */
+    /** {@code alive(p)}: p was heard of, unaltered, by every process in every earlier round. */
     public static final Function ALIVE = Function.of("alive", List.of(Sort.PID), Sort.BOOL, Role.ENVIRONMENT);
     /** {@code alive'(p)}: the same at the end of the round at hand. */
     public static final Function ALIVE_AFTER = ALIVE.as("alive'", Role.ENVIRONMENT);

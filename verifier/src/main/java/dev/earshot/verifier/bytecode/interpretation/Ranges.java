@@ -163,7 +163,7 @@ public final class Ranges {
     }
 
     /**
-     * Whether it may be taken to be of its type even where the code does not use it. Not so what a formula defines: the content of an
+     * Whether the leaf fits its type even where the code does not use it. A leaf that a formula defines need not. The content of an
      * empty option after the round, or the least message on a branch that is not taken, may be a sum that the code never computes.
      */
     private static boolean isAlwaysInRange(Term leaf, Target target) {
