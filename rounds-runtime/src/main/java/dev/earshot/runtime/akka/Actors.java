@@ -8,7 +8,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.earshot.runtime.member.Member;
+import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.specs.RoundProcess;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,8 @@ final class Actors implements AutoCloseable {
     }
 
     /** Starts an actor for each of the members p0, p1, … and connects the mailboxes with them. */
-    static <P extends RoundProcess<?, ?>> Actors start(List<Member<P>> members, Mailboxes<P> mailboxes, int threads) {
+    static <P extends RoundProcess<?, ?>> Actors start(
+            List<MemberMachine<P>> members, Mailboxes<P> mailboxes, int threads) {
         Alarm alarm = new Alarm();
         CompletableFuture<List<ActorRef<Command<P>>>> spawned = new CompletableFuture<>();
         Behavior<Void> guardian = Behaviors.setup(context -> {
@@ -52,7 +53,7 @@ final class Actors implements AutoCloseable {
     }
 
     private static <P extends RoundProcess<?, ?>> List<ActorRef<Command<P>>> spawn(
-            ActorContext<Void> context, List<Member<P>> members, Mailboxes<P> mailboxes, Alarm alarm) {
+            ActorContext<Void> context, List<MemberMachine<P>> members, Mailboxes<P> mailboxes, Alarm alarm) {
         List<ActorRef<Command<P>>> actors = new ArrayList<>();
         for (int p = 0; p < members.size(); p++) {
             actors.add(context.spawn(

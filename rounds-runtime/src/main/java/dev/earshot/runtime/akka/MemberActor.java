@@ -8,7 +8,7 @@ import akka.actor.typed.Signal;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import dev.earshot.runtime.member.Batch;
-import dev.earshot.runtime.member.Member;
+import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.specs.RoundProcess;
 import java.util.concurrent.Future;
 
@@ -20,7 +20,7 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
     /** Messages of another process, and how many there are. */
     record Mail<P extends RoundProcess<?, ?>>(int from, Batch batch, int size) implements Command<P> {
         @Override
-        public void at(Member<P> member, long now) {
+        public void at(MemberMachine<P> member, long now) {
             member.receive(from, batch, now);
         }
     }
@@ -28,7 +28,7 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
     /** It is this time; of several times only the one asked for last is looked at. */
     record Tick<P extends RoundProcess<?, ?>>(long asked) implements Command<P> {
         @Override
-        public void at(Member<P> member, long now) {
+        public void at(MemberMachine<P> member, long now) {
             member.tick(now);
         }
     }
@@ -39,7 +39,7 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
     /** Between two looks at the time are at least so many nanoseconds: most timers of rounds have been set anew meanwhile. */
     private static final long GRAIN = 500_000;
 
-    private final Member<P> member;
+    private final MemberMachine<P> member;
     private final Mailboxes<P> mailboxes;
     private final Alarm alarm;
     private final ActorRef<Command<P>> actor;
@@ -48,7 +48,8 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
     private Future<?> alarmSet;
     private long lastTick = System.nanoTime() - GRAIN;
 
-    private MemberActor(ActorRef<Command<P>> actor, Member<P> member, Mailboxes<P> mailboxes, Alarm alarm, int self) {
+    private MemberActor(
+            ActorRef<Command<P>> actor, MemberMachine<P> member, Mailboxes<P> mailboxes, Alarm alarm, int self) {
         mailboxes.runsOn(Thread.currentThread());
         this.actor = actor;
         this.member = member;
@@ -58,7 +59,7 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
     }
 
     static <P extends RoundProcess<?, ?>> Behavior<Command<P>> create(
-            Member<P> member, Mailboxes<P> mailboxes, Alarm alarm, int self) {
+            MemberMachine<P> member, Mailboxes<P> mailboxes, Alarm alarm, int self) {
         return Behaviors.setup(context -> new MemberActor<>(context.getSelf(), member, mailboxes, alarm, self));
     }
 

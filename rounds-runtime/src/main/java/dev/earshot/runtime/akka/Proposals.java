@@ -1,6 +1,6 @@
 package dev.earshot.runtime.akka;
 
-import dev.earshot.runtime.member.Member;
+import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ final class Proposals<P extends RoundProcess<?, ?>> implements Command<P> {
 
     /** Starts each instance with the input of the member, which learns of no other one. */
     @Override
-    public void at(Member<P> member, long now) {
+    public void at(MemberMachine<P> member, long now) {
         for (Proposal<P> it : over) {
             member.over(it.number());
         }

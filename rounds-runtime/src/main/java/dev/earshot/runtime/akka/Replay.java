@@ -4,7 +4,7 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.FilteringTransport;
-import dev.earshot.runtime.member.Member;
+import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.monitor.RunRecord;
@@ -85,10 +85,10 @@ public record Replay(RunRecord record, Optional<String> difference) {
             Protocol<P> protocol, ExecutedSchedule<P> plan, RoundPolicy policy, Scripted<P> instance, Duration limit)
             throws InterruptedException {
         Mailboxes<P> mailboxes = new Mailboxes<>(plan.n(), Integer.MAX_VALUE);
-        List<Member<P>> members = new ArrayList<>();
+        List<MemberMachine<P>> members = new ArrayList<>();
         for (int p = 0; p < plan.n(); p++) {
             Pid pid = Pid.of(p);
-            members.add(new Member<>(
+            members.add(new MemberMachine<>(
                     ProcessContext.of(protocol, plan.n(), pid, policy, plan.script(p)),
                     Faults.seeded(0).from(pid, plan.n()),
                     new FilteringTransport(p, mailboxes.from(p), plan),

@@ -4,7 +4,7 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
-import dev.earshot.runtime.member.Member;
+import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.monitor.Looked;
@@ -63,15 +63,15 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     }
 
     private Actors actors() {
-        List<Member<P>> members = new ArrayList<>();
+        List<MemberMachine<P>> members = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             members.add(member(Pid.of(p)));
         }
         return Actors.start(members, mailboxes, settings.threads);
     }
 
-    private Member<P> member(Pid p) {
-        return new Member<>(
+    private MemberMachine<P> member(Pid p) {
+        return new MemberMachine<>(
                 ProcessContext.of(protocol, n, p, settings.policy),
                 faults.from(p, n),
                 settings.through.apply(mailboxes.from(p.index())),
@@ -266,7 +266,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
                 .thenApply(all -> answers.stream().map(CompletableFuture::join).toList());
     }
 
-    private ProcessStatus status(Member<P> member) {
+    private ProcessStatus status(MemberMachine<P> member) {
         return new ProcessStatus(
                 member.isUp(),
                 member.live(),

@@ -4,7 +4,7 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.BatchCodec;
-import dev.earshot.runtime.member.Member;
+import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
@@ -65,7 +65,7 @@ public final class StandaloneMember<I> implements AutoCloseable {
         }
 
         /** Starts all up to this one in which it has not taken part, as far back as instances can be under way. */
-        void join(Member<P> member, long upTo, long now) {
+        void join(MemberMachine<P> member, long upTo, long now) {
             if (settings.inputs == null || upTo <= last) {
                 return;
             }
@@ -74,7 +74,7 @@ public final class StandaloneMember<I> implements AutoCloseable {
             }
         }
 
-        private void start(Member<P> member, long instance, I input, long now) {
+        private void start(MemberMachine<P> member, long instance, I input, long now) {
             last = instance;
             member.start(
                     instance,
@@ -87,7 +87,7 @@ public final class StandaloneMember<I> implements AutoCloseable {
     static <I, O, P extends RoundProcess<?, ?>> StandaloneMember<I> start(StandaloneBuilder<I, O, P> settings) {
         Starting<P, I> starting = new Starting<>(settings);
         BatchCodec writing = new BatchCodec(settings.codec);
-        Member<P> member = new Member<>(
+        MemberMachine<P> member = new MemberMachine<>(
                 ProcessContext.of(settings.protocol, settings.n, settings.self, settings.policy),
                 Faults.seeded(0).from(settings.self, settings.n),
                 (to, batch) -> settings.network.send(Pid.of(to), writing.write(batch)),

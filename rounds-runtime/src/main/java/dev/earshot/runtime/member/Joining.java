@@ -10,10 +10,10 @@ import dev.earshot.specs.RoundProcess;
 @FunctionalInterface
 public interface Joining<P extends RoundProcess<?, ?>> {
     /**
-     * A message of an instance came whose number is above all that have started here. To join, {@linkplain Member#start start} the
+     * A message of an instance came whose number is above all that have started here. To join, {@linkplain MemberMachine#start start} the
      * instances up to it in this call, in order; to wait until it is told otherwise that they start, do nothing.
      */
-    void heardOf(Member<P> member, long instance, long time);
+    void heardOf(MemberMachine<P> member, long instance, long time);
 
     /** Waits to be told. */
     static <P extends RoundProcess<?, ?>> Joining<P> whenTold() {

@@ -8,7 +8,7 @@ import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Operated;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.Instance;
-import dev.earshot.runtime.member.Member;
+import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.member.Transport;
 import dev.earshot.runtime.policy.RoundPolicy;
@@ -24,7 +24,7 @@ import java.util.PriorityQueue;
 import java.util.function.UnaryOperator;
 
 /**
- * A group of n processes in virtual time: the same {@link Member members} that actors drive, told the time by what happens next. Times are in
+ * A group of n processes in virtual time: the same {@link MemberMachine members} that actors drive, told the time by what happens next. Times are in
  * nanoseconds after the start. What processes compute takes no time unless the faults say so.
  *
  * <p>The same protocol, policy, faults, seeds and calls give the same run, on every machine: what happens at the same time happens in an
@@ -46,7 +46,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
 
     private final int n;
     private final Faults faults;
-    private final List<Member<P>> members = new ArrayList<>();
+    private final List<MemberMachine<P>> members = new ArrayList<>();
     private final Agenda agenda;
     private final Mail mail = new Mail();
     private final PriorityQueue<Happening> happenings =
@@ -96,7 +96,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             Pid pid = Pid.of(p);
             ProcessContext<P> context = ProcessContext.of(protocol, n, pid, policy);
             int self = p;
-            members.add(new Member<>(
+            members.add(new MemberMachine<>(
                     context,
                     faults.from(pid, n),
                     through.apply((to, batch) -> post(self, to, batch)),
@@ -226,7 +226,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         }
     }
 
-    private void flush(Member<P> member) {
+    private void flush(MemberMachine<P> member) {
         if (member.gathered() > 0) {
             member.flush();
         }
@@ -269,13 +269,13 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
 
     /** How many messages were sent so far, of any kind, lost ones included. */
     public long messages() {
-        return members.stream().mapToLong(Member::posted).sum();
+        return members.stream().mapToLong(MemberMachine::posted).sum();
     }
 
     /** What processes did not use, over all instances. */
     public Counters.Counts counts() {
         return members.stream()
-                .map(Member::counts)
+                .map(MemberMachine::counts)
                 .reduce(Counters.Counts::plus)
                 .orElseThrow();
     }

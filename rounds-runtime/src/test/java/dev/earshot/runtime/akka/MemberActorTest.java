@@ -6,7 +6,7 @@ import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.member.Member;
+import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.Pid;
@@ -30,7 +30,7 @@ class MemberActorTest {
         TestInbox<Command<ToyOneThirdRule<Integer>>> other = TestInbox.create();
         ProcessContext<ToyOneThirdRule<Integer>> context =
                 ProcessContext.of(PROTOCOL, 2, Pid.of(0), RoundPolicy.timeout(Duration.ofNanos(1)));
-        Member<ToyOneThirdRule<Integer>> member = new Member<>(
+        MemberMachine<ToyOneThirdRule<Integer>> member = new MemberMachine<>(
                 context, Faults.seeded(0).from(Pid.of(0), 2), mailboxes.from(0), MemberSettings.of(10, 10, 0));
         try (Alarm alarm = new Alarm()) {
             BehaviorTestKit<Command<ToyOneThirdRule<Integer>>> process =

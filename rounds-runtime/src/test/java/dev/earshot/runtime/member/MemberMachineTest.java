@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Members in virtual time: one thread, batches in a queue, ticks when nothing else happens. */
-class MemberTest {
+class MemberMachineTest {
     private static final Protocol<ToyLastVoting<Integer>> PROTOCOL = Protocol.of(() -> new ToyLastVoting<Integer>());
     private static final RoundPolicy POLICY = RoundPolicy.timeout(Duration.ofMillis(10));
     private static final long SECOND = 1_000_000_000L;
@@ -32,14 +32,14 @@ class MemberTest {
 
     private final Faults faults = Faults.seeded(3);
     private final Deque<Sent> mail = new ArrayDeque<>();
-    private final List<Member<ToyLastVoting<Integer>>> members = new ArrayList<>();
+    private final List<MemberMachine<ToyLastVoting<Integer>>> members = new ArrayList<>();
     private long now;
     private int mostLive = 1000;
 
     private void group(int n, RoundPolicy policy) {
         for (int p = 0; p < n; p++) {
             int self = p;
-            members.add(new Member<>(
+            members.add(new MemberMachine<>(
                     ProcessContext.of(PROTOCOL, n, Pid.of(p), policy),
                     faults.from(Pid.of(p), n),
                     (to, batch) -> mail.add(new Sent(self, to, batch)),
@@ -104,7 +104,7 @@ class MemberTest {
     }
 
     private void flushAll() {
-        members.forEach(Member::flush);
+        members.forEach(MemberMachine::flush);
     }
 
     /** Delivers everything, flushing after each batch, without letting time pass. */
@@ -129,7 +129,7 @@ class MemberTest {
     }
 
     private long next() {
-        return members.stream().mapToLong(Member::nextTick).min().orElse(Long.MAX_VALUE);
+        return members.stream().mapToLong(MemberMachine::nextTick).min().orElse(Long.MAX_VALUE);
     }
 
     @Test
@@ -335,13 +335,13 @@ class MemberTest {
         Told told = start(1);
         deliver();
         assertThat(told.outputs).doesNotContainNull();
-        long sent = members.stream().mapToLong(Member::posted).sum();
+        long sent = members.stream().mapToLong(MemberMachine::posted).sum();
 
         members.forEach(member -> member.over(1));
         runUntil(SECOND);
 
         assertThat(members).allSatisfy(member -> assertThat(member.live()).isZero());
-        assertThat(members.stream().mapToLong(Member::posted).sum()).isEqualTo(sent);
+        assertThat(members.stream().mapToLong(MemberMachine::posted).sum()).isEqualTo(sent);
     }
 
     /** What happened, in order. */
@@ -370,8 +370,8 @@ class MemberTest {
     }
 
     /** One of a group of one, or of three, with this journal. */
-    private Member<ToyLastVoting<Integer>> kept(int n, Journal<ToyLastVoting<Integer>> journal) {
-        return new Member<>(
+    private MemberMachine<ToyLastVoting<Integer>> kept(int n, Journal<ToyLastVoting<Integer>> journal) {
+        return new MemberMachine<>(
                 ProcessContext.of(PROTOCOL, n, Pid.of(0), POLICY),
                 faults.from(Pid.of(0), n),
                 (to, batch) -> log.add("sent to p" + to),
@@ -392,7 +392,7 @@ class MemberTest {
 
     @Test
     void state_is_kept_before_anybody_learns_what_rests_on_it() {
-        Member<ToyLastVoting<Integer>> alone = kept(1, new Logged());
+        MemberMachine<ToyLastVoting<Integer>> alone = kept(1, new Logged());
 
         alone.start(1, 7, new Learning(), now);
         assertThat(log).last().isEqualTo("ended");
@@ -416,8 +416,8 @@ class MemberTest {
         Logged journal = new Logged();
         journal.broken = true;
         Told told = new Learning();
-        Member<ToyLastVoting<Integer>> alone = kept(1, journal);
-        Member<ToyLastVoting<Integer>> coordinator = kept(3, journal);
+        MemberMachine<ToyLastVoting<Integer>> alone = kept(1, journal);
+        MemberMachine<ToyLastVoting<Integer>> coordinator = kept(3, journal);
         alone.start(1, 7, told, now);
         coordinator.start(1, 7, new Learning(), now);
         Batch batch = new Batch(1);
@@ -425,7 +425,7 @@ class MemberTest {
         coordinator.receive(1, batch, now);
         assertThat(coordinator.gathered()).isPositive();
 
-        for (Member<?> member : List.of(alone, coordinator)) {
+        for (MemberMachine<?> member : List.of(alone, coordinator)) {
             assertThatThrownBy(member::flush).hasMessage("the disk is full (thrown by a test)");
             member.crash();
         }
@@ -440,7 +440,7 @@ class MemberTest {
         Told told = new Told(3);
         for (int p = 0; p < 3; p++) {
             int self = p;
-            members.add(new Member<>(
+            members.add(new MemberMachine<>(
                     ProcessContext.of(PROTOCOL, 3, Pid.of(p), POLICY),
                     faults.from(Pid.of(p), 3),
                     (to, batch) -> mail.add(new Sent(self, to, batch)),

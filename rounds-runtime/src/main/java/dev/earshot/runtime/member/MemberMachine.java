@@ -26,7 +26,7 @@ import java.util.Deque;
  *
  * @param <P> the processes
  */
-public final class Member<P extends RoundProcess<?, ?>> {
+public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private static final Progress[] PROGRESS = Progress.values();
 
     private record Start<P extends RoundProcess<?, ?>>(long at, long number, Object input, Instance<P> instance) {}
@@ -73,7 +73,8 @@ public final class Member<P extends RoundProcess<?, ?>> {
      * @param faults what happens to its messages
      * @param transport what carries its messages
      */
-    public Member(ProcessContext<P> context, Faults.Sender faults, Transport transport, MemberSettings<P> settings) {
+    public MemberMachine(
+            ProcessContext<P> context, Faults.Sender faults, Transport transport, MemberSettings<P> settings) {
         this.context = context;
         this.self = context.self().index();
         this.outbox = new MemberOutbox(context.n(), context.protocol().rounds().size(), faults, transport);
