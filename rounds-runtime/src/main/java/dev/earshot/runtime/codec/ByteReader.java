@@ -1,5 +1,7 @@
 package dev.earshot.runtime.codec;
 
+import java.util.Arrays;
+
 /** Bytes that are being read, by a reader that believes none of them. */
 public final class ByteReader {
     /** Values are in one another no deeper than this. */
@@ -12,6 +14,13 @@ public final class ByteReader {
     /** From the first of these on. */
     public ByteReader(byte[] bytes) {
         this.bytes = bytes;
+    }
+
+    /** Of bytes that this process wrote itself: values may be in one another to any depth. */
+    public static ByteReader ofOwn(byte[] bytes) {
+        ByteReader in = new ByteReader(bytes);
+        in.depth = Integer.MIN_VALUE;
+        return in;
     }
 
     /** How many bytes have not been read. */
@@ -88,6 +97,17 @@ public final class ByteReader {
                     length + " parts are to follow byte " + next + ", and " + remaining() + " bytes do");
         }
         return (int) length;
+    }
+
+    /**
+     * Reads what {@link ByteWriter#writeBytes} wrote.
+     *
+     * @throws MalformedException if there are not so many
+     */
+    public byte[] readBytes() {
+        int length = readLength();
+        next += length;
+        return Arrays.copyOfRange(bytes, next - length, next);
     }
 
     long readBits() {

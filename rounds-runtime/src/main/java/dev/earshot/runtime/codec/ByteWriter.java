@@ -38,4 +38,24 @@ public final class ByteWriter {
         size = 0;
         return taken;
     }
+
+    /** Writes the number of the bytes, and then these. */
+    public void writeBytes(byte[] more) {
+        writeNumber(more.length);
+        if (more.length > bytes.length - size) {
+            bytes = Arrays.copyOf(bytes, Math.max(2 * size, size + more.length));
+        }
+        System.arraycopy(more, 0, bytes, size, more.length);
+        size += more.length;
+    }
+
+    /** How many bytes it holds. */
+    public int size() {
+        return size;
+    }
+
+    /** Keeps only so many bytes, the first ones. */
+    public void cut(int kept) {
+        size = kept;
+    }
 }

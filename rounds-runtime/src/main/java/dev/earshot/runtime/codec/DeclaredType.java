@@ -1,6 +1,8 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
@@ -44,6 +46,15 @@ record DeclaredType(Class<?> raw, List<DeclaredType> arguments) {
             return of(wildcard.getUpperBounds()[0], bindings);
         }
         throw new ProtocolException("it is not known what values " + type.getTypeName() + " has");
+    }
+
+    /** What the type variables of an algorithm stand for, where its own stand for these values. */
+    static Map<TypeVariable<?>, DeclaredType> bindings(Protocol<?> protocol, Class<?> values) {
+        Map<TypeVariable<?>, DeclaredType> bindings = new HashMap<>();
+        for (TypeVariable<?> variable : protocol.type().getTypeParameters()) {
+            bindings.put(variable, of(values));
+        }
+        return inherited(protocol.type(), RoundProcess.class, bindings);
     }
 
     /** What the type parameters of its class stand for. */

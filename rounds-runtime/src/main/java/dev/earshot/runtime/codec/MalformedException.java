@@ -6,7 +6,8 @@ public final class MalformedException extends RuntimeException {
 
     /** For this reason. */
     public MalformedException(String reason) {
-        super(reason);
+        // whoever sends bytes can cause many, so none has a stack trace
+        super(reason, null, false, false);
     }
 
     MalformedException(String reason, Throwable cause) {

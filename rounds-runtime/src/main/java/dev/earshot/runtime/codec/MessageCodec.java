@@ -27,12 +27,8 @@ public final class MessageCodec {
      * @throws ProtocolException if a type is declared whose values cannot be written
      */
     public static MessageCodec of(Protocol<?> protocol, Class<?> values) {
-        Map<TypeVariable<?>, DeclaredType> bindings = new HashMap<>();
-        for (TypeVariable<?> variable : protocol.type().getTypeParameters()) {
-            bindings.put(variable, DeclaredType.of(values));
-        }
-        DeclaredType.inherited(protocol.type(), RoundProcess.class, bindings);
-        ValueCodecs codecs = new ValueCodecs();
+        Map<TypeVariable<?>, DeclaredType> bindings = DeclaredType.bindings(protocol, values);
+        ValueCodecs codecs = new ValueCodecs(false);
         ValueCodec[] rounds = new ValueCodec[protocol.rounds().size()];
         for (int i = 0; i < rounds.length; i++) {
             Map<TypeVariable<?>, DeclaredType> ofRound = new HashMap<>(bindings);

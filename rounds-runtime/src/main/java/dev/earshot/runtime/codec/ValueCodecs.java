@@ -4,10 +4,13 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.lockstep.Content;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.TypeVariable;
+import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -20,6 +23,12 @@ import java.util.function.ToLongFunction;
 /** Makes codecs of types: numbers, strings, enums, processes, options, lists, records, and sealed types of these. */
 final class ValueCodecs {
     private final Map<DeclaredType, ValueCodec> made = new HashMap<>();
+    private final boolean nulls;
+
+    /** @param nulls whether a value, or a part of one, may be null */
+    ValueCodecs(boolean nulls) {
+        this.nulls = nulls;
+    }
 
     /**
      * The codec of the type.
@@ -34,7 +43,7 @@ final class ValueCodecs {
         // a type may have itself in it
         Later later = new Later();
         made.put(type, later);
-        later.codec = make(type);
+        later.codec = nulls && !type.raw().isPrimitive() ? new Nullable(make(type)) : make(type);
         made.put(type, later.codec);
         return later.codec;
     }
@@ -81,6 +90,12 @@ final class ValueCodecs {
         }
         if (raw == float.class || raw == Float.class) {
             return new Bits(it -> Float.floatToRawIntBits((float) it), it -> Float.intBitsToFloat((int) it));
+        }
+        if (raw == Void.class) {
+            return number(0, 0, it -> 0, it -> null);
+        }
+        if (raw == BigInteger.class) {
+            return new Big();
         }
         if (raw == String.class) {
             return new Text();
@@ -180,6 +195,34 @@ final class ValueCodecs {
         }
     }
 
+    private record Big() implements ValueCodec {
+        @Override
+        public void write(Object value, ByteWriter out) {
+            out.writeBytes(((BigInteger) value).toByteArray());
+        }
+
+        @Override
+        public Object read(ByteReader in) {
+            byte[] bytes = in.readBytes();
+            return bytes.length == 0 ? BigInteger.ZERO : new BigInteger(bytes);
+        }
+    }
+
+    private record Nullable(ValueCodec content) implements ValueCodec {
+        @Override
+        public void write(Object value, ByteWriter out) {
+            out.writeByte(value == null ? 0 : 1);
+            if (value != null) {
+                content.write(value, out);
+            }
+        }
+
+        @Override
+        public Object read(ByteReader in) {
+            return in.readChoice(1) == 0 ? null : content.read(in);
+        }
+    }
+
     private record Option(ValueCodec content) implements ValueCodec {
         @Override
         public void write(Object value, ByteWriter out) {
@@ -191,7 +234,7 @@ final class ValueCodecs {
         @Override
         public Object read(ByteReader in) {
             in.enter();
-            Object value = in.readChoice(1) == 0 ? Optional.empty() : Optional.of(content.read(in));
+            Object value = in.readChoice(1) == 0 ? Optional.empty() : Optional.ofNullable(content.read(in));
             in.leave();
             return value;
         }
@@ -208,12 +251,13 @@ final class ValueCodecs {
         @Override
         public Object read(ByteReader in) {
             in.enter();
-            Object[] elements = new Object[in.readLength()];
-            for (int i = 0; i < elements.length; i++) {
-                elements[i] = element.read(in);
+            // it grows with what is read, and not with what is announced
+            List<Object> elements = new ArrayList<>();
+            for (int left = in.readLength(); left > 0; left--) {
+                elements.add(element.read(in));
             }
             in.leave();
-            return List.of(elements);
+            return List.copyOf(elements);
         }
     }
 
@@ -261,25 +305,27 @@ final class ValueCodecs {
     private ValueCodec record(DeclaredType type) {
         Map<TypeVariable<?>, DeclaredType> bindings = type.bindings();
         RecordComponent[] components = type.raw().getRecordComponents();
-        Method[] accessors = new Method[components.length];
+        Field[] fields = new Field[components.length];
         ValueCodec[] codecs = new ValueCodec[components.length];
         Class<?>[] types = new Class<?>[components.length];
-        for (int i = 0; i < components.length; i++) {
-            accessors[i] = components[i].getAccessor();
-            accessors[i].setAccessible(true);
-            types[i] = components[i].getType();
-            codecs[i] = of(DeclaredType.of(components[i].getGenericType(), bindings));
-        }
         try {
+            for (int i = 0; i < components.length; i++) {
+                fields[i] = type.raw().getDeclaredField(components[i].getName());
+                fields[i].setAccessible(true);
+                types[i] = components[i].getType();
+                codecs[i] = of(DeclaredType.of(components[i].getGenericType(), bindings));
+            }
             Constructor<?> constructor = type.raw().getDeclaredConstructor(types);
             constructor.setAccessible(true);
-            return new Product(constructor, accessors, codecs);
-        } catch (NoSuchMethodException e) {
+            return new Product(constructor, fields, codecs, nulls);
+        } catch (ReflectiveOperationException e) {
             throw new AssertionError("a record without its constructor: " + type, e);
         }
     }
 
-    private record Product(Constructor<?> constructor, Method[] accessors, ValueCodec[] codecs) implements ValueCodec {
+    /** By its fields: an accessor may give something else than the record holds. */
+    private record Product(Constructor<?> constructor, Field[] fields, ValueCodec[] codecs, boolean nulls)
+            implements ValueCodec {
         @Override
         public void write(Object value, ByteWriter out) {
             if (codecs.length == 0) {
@@ -288,12 +334,13 @@ final class ValueCodecs {
             for (int i = 0; i < codecs.length; i++) {
                 Object part;
                 try {
-                    part = accessors[i].invoke(value);
-                } catch (ReflectiveOperationException e) {
-                    throw new ProtocolException(accessors[i] + " threw where a message was to be sent", e);
+                    part = fields[i].get(value);
+                } catch (IllegalAccessException e) {
+                    throw new AssertionError(e);
                 }
-                if (part == null) {
-                    throw new ProtocolException(accessors[i] + " gives null in a message; send an Optional, or a value"
+                if (part == null && !nulls) {
+                    throw new ProtocolException(constructor.getName() + "." + fields[i].getName()
+                            + "() gives null in a message; send an Optional, or a value"
                             + " that says there is nothing");
                 }
                 codecs[i].write(part, out);
@@ -312,7 +359,15 @@ final class ValueCodecs {
             }
             in.leave();
             try {
-                return constructor.newInstance(parts);
+                Object made = constructor.newInstance(parts);
+                for (int i = 0; i < parts.length; i++) {
+                    Object held = fields[i].get(made);
+                    if (held != parts[i] && Content.differ(held, parts[i])) {
+                        throw new MalformedException(
+                                constructor + " changes the " + fields[i].getName() + " that it is given");
+                    }
+                }
+                return made;
             } catch (ReflectiveOperationException e) {
                 throw new MalformedException(constructor + " refuses what it is given", e);
             }

@@ -1,0 +1,92 @@
+package dev.earshot.runtime.codec;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.lang.reflect.TypeVariable;
+import java.util.Arrays;
+import java.util.Map;
+
+/**
+ * Writes and reads values of one type, by what the type declares. Thread-safe.
+ *
+ * @param <T> the values
+ */
+public final class Codec<T> {
+    private final ValueCodec values;
+
+    private Codec(ValueCodec values) {
+        this.values = values;
+    }
+
+    /**
+     * Of a type without type parameters.
+     *
+     * @throws dev.earshot.specs.ProtocolException if its values cannot be written; so do the other factories
+     */
+    public static <T> Codec<T> of(Class<T> type) {
+        return new Codec<>(new ValueCodecs(false).of(DeclaredType.of(type)));
+    }
+
+    /** Of the inputs of an algorithm whose type parameter, if it has one, stands for these values. */
+    public static Codec<Object> ofInputs(Protocol<?> protocol, Class<?> values) {
+        return ofArgument(protocol, values, 0, false);
+    }
+
+    /** Of its results. */
+    public static Codec<Object> ofOutputs(Protocol<?> protocol, Class<?> values) {
+        return ofArgument(protocol, values, 1, true);
+    }
+
+    private static Codec<Object> ofArgument(Protocol<?> protocol, Class<?> values, int index, boolean nulls) {
+        DeclaredType type =
+                DeclaredType.bindings(protocol, values).get(RoundProcess.class.getTypeParameters()[index]);
+        return new Codec<>(new ValueCodecs(nulls).of(type));
+    }
+
+    /** Of its states: the values of its fields in their order, which may be null. */
+    public static Codec<Object[]> ofStates(Protocol<?> protocol, Class<?> values) {
+        Map<TypeVariable<?>, DeclaredType> bindings = DeclaredType.bindings(protocol, values);
+        ValueCodecs codecs = new ValueCodecs(true);
+        return new Codec<>(new State(protocol.fields().fields().stream()
+                .map(field -> codecs.of(DeclaredType.of(field.getGenericType(), bindings)))
+                .toArray(ValueCodec[]::new)));
+    }
+
+    private record State(ValueCodec[] fields) implements ValueCodec {
+        @Override
+        public void write(Object value, ByteWriter out) {
+            for (int i = 0; i < fields.length; i++) {
+                fields[i].write(((Object[]) value)[i], out);
+            }
+        }
+
+        @Override
+        public Object read(ByteReader in) {
+            Object[] state = new Object[fields.length];
+            Arrays.setAll(state, i -> fields[i].read(in));
+            return state;
+        }
+    }
+
+    /** Writes a value. */
+    public void write(T value, ByteWriter out) {
+        values.write(value, out);
+    }
+
+    /** A value as bytes. */
+    public byte[] bytes(T value) {
+        ByteWriter out = new ByteWriter();
+        write(value, out);
+        return out.take();
+    }
+
+    /**
+     * Reads a value.
+     *
+     * @throws MalformedException if the bytes are none
+     */
+    @SuppressWarnings("unchecked")
+    public T read(ByteReader in) {
+        return (T) values.read(in);
+    }
+}
