@@ -8,6 +8,15 @@ public interface Effects {
     /** The process has its initial state. */
     default void started() {}
 
+    /**
+     * The process has begun this round, in the state that it has now. Both are to be on disk before anything leaves that is asked
+     * for after this call. It is asked in every round, also if no field has changed: to have closed a round is a promise too.
+     */
+    default void persist(int round) {}
+
+    /** The process has the state back that it had at the start of this round. */
+    default void resumed(int round) {}
+
     /** Send this to one other process. */
     void send(int to, int round, Progress progress, Object payload);
 

@@ -78,4 +78,15 @@ final class ObservedEffects<P extends RoundProcess<?, ?>> implements Effects {
         observer.failed(self, machine.round(), machine.heard(), failure);
         effects.failed(failure);
     }
+
+    @Override
+    public void persist(int round) {
+        effects.persist(round);
+    }
+
+    @Override
+    public void resumed(int round) {
+        observer.resumed(self, round, machine.process());
+        effects.resumed(round);
+    }
 }

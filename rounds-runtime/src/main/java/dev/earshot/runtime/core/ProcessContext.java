@@ -26,6 +26,10 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final MessageTypes types;
     final Timeouts timeouts;
     final Counters counters = new Counters();
+    /** How many rounds were closed, by cause and by the size of the heard-of set. */
+    final long[] closed = new long[Cause.values().length];
+
+    final long[] heardOf;
     /** What must hold before a round closes; null if the algorithm does not wait. */
     final LocalClaim<P> enforced;
     /** A process that nobody moves: where a used one gets its fields back. */
@@ -43,6 +47,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script) {
         this.protocol = protocol;
         this.n = n;
+        this.heardOf = new long[n + 1];
         this.self = self;
         this.policy = policy;
         this.coordinators = script == null ? turns(n) : script.coordinators();
@@ -149,6 +154,21 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** Whether an output may be passed on to a process that has none: it is claimed that all are the same, and stay. */
     public boolean tells() {
         return tells;
+    }
+
+    /** The states of so many last rounds are needed to resume: a waiting algorithm repeats what it sent in earlier ones. */
+    public int statesToKeep() {
+        return enforced == null ? 1 : policy.repeat();
+    }
+
+    /** How many rounds were closed for this reason, over all instances. */
+    public long closed(Cause cause) {
+        return closed[cause.ordinal()];
+    }
+
+    /** How many rounds were closed with a heard-of set of this size, from 0 to n. */
+    public long closedWith(int size) {
+        return heardOf[size];
     }
 
     /** What was not used, over all instances. */

@@ -56,6 +56,11 @@ public final class ProcessFailure extends RuntimeException {
                 cause);
     }
 
+    /** What a process in another JVM has said of its failure. */
+    public static ProcessFailure reported(String message, boolean inLockstep) {
+        return new ProcessFailure(message, inLockstep ? "update" : "", null);
+    }
+
     static ProcessFailure of(ProcessContext<?> context, String operation, int round, Throwable cause) {
         return new ProcessFailure(
                 context.protocol.name() + "." + context.protocol.roundName(round) + "." + operation + " of "

@@ -33,6 +33,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
     /** What leads to code of the author or of a policy. */
     private enum Trigger {
         START,
+        RESUME,
         RECEIVED,
         PRESENT,
         TIMED_OUT
@@ -64,13 +65,27 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
      * @throws IllegalStateException if it has begun before
      */
     public void start(Object input, long seed, long time) {
+        enter(Trigger.START, input, seed, time);
+    }
+
+    /**
+     * Goes on after a crash, in the round that was {@linkplain Effects#persist persisted} last. It sends again what that round sends,
+     * and puts out its result again. What it had received in that round is lost, as any message may be.
+     *
+     * @throws IllegalStateException if it has begun before
+     */
+    public void resume(Persisted kept, long seed, long time) {
+        enter(Trigger.RESUME, kept, seed, time);
+    }
+
+    private void enter(Trigger trigger, Object content, long seed, long time) {
         if (!rounds.isNew()) {
             throw new IllegalStateException(context.self + " was started twice in one instance; a process that restarts"
                     + " without its state takes no further part in it");
         }
         rounds.at(time);
         coins.reset(seed);
-        on(Trigger.START, self, 0, null, input);
+        on(trigger, self, 0, null, content);
     }
 
     /** All code of the author and of policies runs in here: whatever that throws fails this process, and nothing else. */
@@ -78,6 +93,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
         try {
             switch (trigger) {
                 case START -> rounds.begin(content);
+                case RESUME -> rounds.resume((Persisted) content);
                 case RECEIVED -> rounds.message(from, round, progress, content);
                 case PRESENT -> rounds.presence(from, round, progress);
                 case TIMED_OUT -> rounds.expire(round);

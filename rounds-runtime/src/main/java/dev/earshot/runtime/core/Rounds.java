@@ -125,6 +125,32 @@ final class Rounds<P extends RoundProcess<?, ?>> {
         host.init(input);
         running = null;
         effects.started();
+        effects.persist(0);
+        open();
+        settle();
+    }
+
+    /** What was sent in earlier rounds is computed again from their states, so that it can be repeated. */
+    void resume(Persisted kept) {
+        status = Status.RUNNING;
+        int round = kept.round() - kept.states().size();
+        for (Object[] state : kept.states()) {
+            context.protocol.fields().restore(host.process(), state);
+            host.moveTo(++round);
+            if (round < kept.round()) {
+                running = "send";
+                host.send(outbound.next(round));
+                running = null;
+            }
+        }
+        kind = round % kinds;
+        timing.resumed(now);
+        announce = true;
+        effects.resumed(round);
+        if (kept.result() != null) {
+            afterwards.begin(-1);
+            effects.output(kept.resultRound(), kept.result());
+        }
         open();
         settle();
     }
@@ -330,7 +356,10 @@ final class Rounds<P extends RoundProcess<?, ?>> {
             timing.observe(round, kind, now);
         }
         kind = kind + 1 == kinds ? 0 : kind + 1;
+        context.closed[cause.ordinal()]++;
+        context.heardOf[inbox.size()]++;
         effects.roundClosed(round, cause);
+        effects.persist(round + 1);
         inbox.empty();
         if (!afterwards.hasBegun()) {
             readOutput(round);

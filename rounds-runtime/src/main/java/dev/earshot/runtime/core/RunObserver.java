@@ -14,6 +14,9 @@ public interface RunObserver<P extends RoundProcess<?, ?>> {
     /** The process is in its initial state. */
     default void started(Pid p, P process) {}
 
+    /** The process is back after a crash, at the start of this round. What it had done from there on is undone. */
+    default void resumed(Pid p, int round, P process) {}
+
     /** The process tossed a coin. */
     default void tossed(Pid p, int round, boolean outcome) {}
 
@@ -42,6 +45,12 @@ public interface RunObserver<P extends RoundProcess<?, ?>> {
             public void started(Pid p, P process) {
                 first.started(p, process);
                 second.started(p, process);
+            }
+
+            @Override
+            public void resumed(Pid p, int round, P process) {
+                first.resumed(p, round, process);
+                second.resumed(p, round, process);
             }
 
             @Override

@@ -2,6 +2,7 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
+import java.util.Arrays;
 
 /** How long the rounds of one instance last, and what is learned from them. */
 final class Timing {
@@ -33,6 +34,11 @@ final class Timing {
 
     void opened(int round, long now) {
         opened[round & REMEMBERED - 1] = now;
+    }
+
+    /** The clock of before the crash is gone: earlier rounds count as opened now. */
+    void resumed(long now) {
+        Arrays.fill(opened, now);
     }
 
     /** How long the round is to stay open from now on. */

@@ -31,6 +31,7 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
         final List<List<Object>> states = new ArrayList<>();
         RunRecord.Result output;
         PidSet failedOn;
+        ProcessFailure failure;
         End end;
     }
 
@@ -47,7 +48,20 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
 
     @Override
     public synchronized void started(Pid p, P process) {
-        lines.get(p.index()).states.add(state(process));
+        resumed(p, 0, process);
+    }
+
+    @Override
+    public synchronized void resumed(Pid p, int round, P process) {
+        Line line = lines.get(p.index());
+        line.rounds.subList(round, line.rounds.size()).clear();
+        line.states.subList(round, line.states.size()).clear();
+        line.states.add(state(process));
+        line.output = null;
+        line.failedOn = null;
+        line.failure = null;
+        line.end = null;
+        coins.removeIf(toss -> toss.process().equals(p) && toss.round() >= round);
     }
 
     @Override
@@ -72,6 +86,7 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
 
     @Override
     public synchronized void failed(Pid p, int round, PidSet heardOf, ProcessFailure failure) {
+        lines.get(p.index()).failure = failure;
         lines.get(p.index()).failedOn = failure.isInLockstep() ? heardOf : null;
     }
 
@@ -95,5 +110,42 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
                                 Optional.ofNullable(line.failedOn),
                                 Optional.ofNullable(line.end)))
                         .toList());
+    }
+
+    /** What the code of the process threw. */
+    public synchronized Optional<ProcessFailure> failure(Pid p) {
+        return Optional.ofNullable(lines.get(p.index()).failure);
+    }
+
+    /** Tells the observer the whole run, without what crashes have undone. All processes end there. */
+    public synchronized void replay(RunObserver<P> observer) {
+        P process = protocol.make();
+        coins.forEach(toss -> observer.tossed(toss.process(), toss.round(), toss.outcome()));
+        for (Pid p : PidSet.all(lines.size())) {
+            Line line = lines.get(p.index());
+            if (!line.states.isEmpty()) {
+                protocol.fields().restore(process, line.states.get(0).toArray());
+                observer.started(p, process);
+            }
+        }
+        for (Pid p : PidSet.all(lines.size())) {
+            Line line = lines.get(p.index());
+            for (int round = 0; round < line.rounds.size(); round++) {
+                protocol.fields().restore(process, line.states.get(round + 1).toArray());
+                observer.closed(
+                        p,
+                        round,
+                        line.rounds.get(round).heardOf(),
+                        line.rounds.get(round).cause(),
+                        process);
+                if (line.output != null && line.output.round() == round) {
+                    observer.output(p, round, line.output.value());
+                }
+            }
+            if (line.failure != null) {
+                observer.failed(p, line.rounds.size(), line.failedOn, line.failure);
+            }
+            observer.ended(p, line.end == null ? End.STOPPED : line.end);
+        }
     }
 }
