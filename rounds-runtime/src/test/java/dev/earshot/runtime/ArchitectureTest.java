@@ -29,11 +29,37 @@ class ArchitectureTest {
             .resideOutsideOfPackage("dev.earshot.runtime.akka..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("akka..", "com.typesafe..", "scala..", "org.slf4j..");
+            .resideInAnyPackage("akka..", "com.typesafe..", "scala..");
 
     @ArchTest
-    static final ArchRule nothing_of_akka_shows_in_the_public_api = noMethods()
+    static final ArchRule only_what_runs_members_logs = noClasses()
             .that()
+            .resideOutsideOfPackages("dev.earshot.runtime.akka..", "dev.earshot.runtime.node")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.slf4j..");
+
+    @ArchTest
+    static final ArchRule only_the_tls_package_sees_bouncy_castle = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.earshot.runtime.tls")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("org.bouncycastle..");
+
+    @ArchTest
+    static final ArchRule only_the_metrics_see_micrometer_and_http = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.earshot.runtime.metrics")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.micrometer..", "com.sun.net.httpserver..");
+
+    @ArchTest
+    static final ArchRule akka_shows_in_the_public_api_only_where_users_bring_their_system = noMethods()
+            .that()
+            .haveFullNameNotMatching(".*\\.ClusterCarrier\\.system\\(.*")
+            .and()
             .arePublic()
             .and()
             .areDeclaredInClassesThat()
@@ -97,6 +123,10 @@ class ArchitectureTest {
                     "com.typesafe..",
                     "scala..",
                     "org.slf4j..",
+                    "javax.net..",
+                    "com.sun.net.httpserver..",
+                    "org.bouncycastle..",
+                    "io.micrometer..",
                     "org.yaml.snakeyaml..",
                     "org.apache.commons.statistics..");
 

@@ -1,0 +1,2 @@
+/** What a member counts, for Micrometer and Prometheus. */
+package dev.earshot.runtime.metrics;

@@ -1,0 +1,172 @@
+package dev.earshot.runtime.tls;
+
+import dev.earshot.runtime.core.RefusedException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyStore;
+import java.security.KeyStoreException;
+import java.security.PrivateKey;
+import java.security.Signature;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/** The content of key files, checked: a key that fits a valid certificate with the right name, from a trusted authority. */
+record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
+    private static final Pattern PKCS8 = Pattern.compile("-BEGIN PRIVATE KEY-+([^-]+)-");
+    private static final char[] NO_PASSWORD = {};
+
+    /** @throws RefusedException if they are not such */
+    static Credentials read(KeyFiles files, String name) {
+        try {
+            KeyStore.PrivateKeyEntry entry = files.key().isPresent() ? pem(files) : store(files);
+            X509Certificate[] chain = (X509Certificate[]) entry.getCertificateChain();
+            X509ExtendedTrustManager trust = trust(files.authority());
+            check(files, chain, trust, name);
+            if (!fits(entry.getPrivateKey(), chain[0])) {
+                throw new RefusedException("the key " + files.key().orElse(files.certificate())
+                        + " is not that of the certificate " + files + "; give the two that were made together");
+            }
+            KeyStore store = emptyStore();
+            store.setKeyEntry("own", entry.getPrivateKey(), NO_PASSWORD, chain);
+            KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+            keys.init(store, NO_PASSWORD);
+            return new Credentials(keys.getKeyManagers(), trust);
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw new RefusedException("the certificate " + files + " or its key cannot be used: " + e.getMessage()
+                    + "; give PEM files, or a PKCS#12 store and its password");
+        }
+    }
+
+    static byte[] content(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new RefusedException(
+                    "the file " + file + " cannot be read, which TLS needs; for tests, earshot certificates makes it");
+        }
+    }
+
+    private static void check(KeyFiles files, X509Certificate[] chain, X509ExtendedTrustManager trust, String name)
+            throws CertificateException {
+        try {
+            chain[0].checkValidity();
+            trust.checkClientTrusted(chain, "UNKNOWN");
+        } catch (CertificateExpiredException | CertificateNotYetValidException e) {
+            throw new RefusedException("the certificate " + files + " is valid from "
+                    + chain[0].getNotBefore().toInstant() + " to "
+                    + chain[0].getNotAfter().toInstant() + ", and not now; renew it, or set the clock");
+        } catch (CertificateException e) {
+            throw new RefusedException("the certificate " + files + " is not one that the authority "
+                    + files.authority() + " has made for TLS clients; use the files of this group");
+        }
+        if (!names(chain[0]).contains(name)) {
+            throw new RefusedException("the certificate " + files + " names " + names(chain[0]) + " and not " + name
+                    + "; give one with that URI as a subject alternative name");
+        }
+    }
+
+    /** The URIs among its subject alternative names. */
+    static List<String> names(X509Certificate certificate) throws CertificateException {
+        int uri = 6;
+        Collection<List<?>> all = certificate.getSubjectAlternativeNames();
+        return all == null
+                ? List.of()
+                : all.stream()
+                        .filter(name -> name.get(0).equals(uri))
+                        .map(name -> (String) name.get(1))
+                        .toList();
+    }
+
+    private static boolean fits(PrivateKey key, X509Certificate certificate) throws GeneralSecurityException {
+        Signature signature = Signature.getInstance(
+                switch (key.getAlgorithm()) {
+                    case "EC" -> "SHA256withECDSA";
+                    case "RSA" -> "SHA256withRSA";
+                    default -> key.getAlgorithm();
+                });
+        signature.initSign(key);
+        signature.update(certificate.getEncoded());
+        byte[] signed = signature.sign();
+        signature.initVerify(certificate.getPublicKey());
+        signature.update(certificate.getEncoded());
+        return signature.verify(signed);
+    }
+
+    private static Certificate[] certificates(Path file) {
+        try {
+            Certificate[] all = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(content(file)))
+                    .toArray(new Certificate[0]);
+            if (all.length == 0) {
+                throw new CertificateException("it is empty");
+            }
+            return all;
+        } catch (CertificateException e) {
+            throw new RefusedException(file + " has no certificates: " + e.getMessage() + "; give a PEM file");
+        }
+    }
+
+    private static KeyStore.PrivateKeyEntry pem(KeyFiles files) throws GeneralSecurityException {
+        Certificate[] chain = certificates(files.certificate());
+        Path file = files.key().orElseThrow();
+        Matcher key = PKCS8.matcher(new String(content(file), StandardCharsets.US_ASCII));
+        if (!key.find()) {
+            throw new RefusedException(
+                    file + " has no key in unencrypted PKCS#8; convert it with openssl pkcs8 -topk8 -nocrypt");
+        }
+        return new KeyStore.PrivateKeyEntry(
+                KeyFactory.getInstance(chain[0].getPublicKey().getAlgorithm())
+                        .generatePrivate(
+                                new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(key.group(1)))),
+                chain);
+    }
+
+    private static KeyStore.PrivateKeyEntry store(KeyFiles files) throws GeneralSecurityException, IOException {
+        char[] password = files.password().toCharArray();
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(new ByteArrayInputStream(content(files.certificate())), password);
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.getKey(alias, password) instanceof PrivateKey key) {
+                return new KeyStore.PrivateKeyEntry(key, store.getCertificateChain(alias));
+            }
+        }
+        throw new KeyStoreException("the store has no private key");
+    }
+
+    private static X509ExtendedTrustManager trust(Path authority) throws GeneralSecurityException, IOException {
+        KeyStore store = emptyStore();
+        for (Certificate each : certificates(authority)) {
+            store.setCertificateEntry("authority " + store.size(), each);
+        }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+    }
+
+    /** It stays in memory, so its type is the one that derives no keys from passwords. */
+    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        return store;
+    }
+}

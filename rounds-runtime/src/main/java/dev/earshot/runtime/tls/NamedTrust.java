@@ -1,0 +1,79 @@
+package dev.earshot.runtime.tls;
+
+import java.net.Socket;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/** Trusts whom the authority vouches for, if the certificate also has one of the expected names. */
+final class NamedTrust extends X509ExtendedTrustManager {
+    private final X509ExtendedTrustManager authority;
+    private final List<String> expected;
+    private final Consumer<String> refused;
+
+    private interface Check {
+        void run() throws CertificateException;
+    }
+
+    NamedTrust(X509ExtendedTrustManager authority, List<String> expected, Consumer<String> refused) {
+        this.authority = authority;
+        this.expected = expected;
+        this.refused = refused;
+    }
+
+    private void check(X509Certificate[] chain, Check vouched) throws CertificateException {
+        try {
+            vouched.run();
+            if (Collections.disjoint(Credentials.names(chain[0]), expected)) {
+                throw new CertificateException(
+                        "it names " + Credentials.names(chain[0]) + " and not " + String.join(" or ", expected));
+            }
+        } catch (CertificateException e) {
+            String why =
+                    e.getCause() instanceof CertPathBuilderException ? "it is of another authority" : e.getMessage();
+            refused.accept(why);
+            throw new CertificateException("its certificate is refused: " + why, e);
+        }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        check(chain, () -> authority.checkClientTrusted(chain, type, socket));
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        check(chain, () -> authority.checkServerTrusted(chain, type, socket));
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        check(chain, () -> authority.checkClientTrusted(chain, type, engine));
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        check(chain, () -> authority.checkServerTrusted(chain, type, engine));
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        throw new CertificateException("there is no connection");
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        throw new CertificateException("there is no connection");
+    }
+
+    /** None is named: a stranger learns nothing, and shows its certificate, which is then counted. */
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return new X509Certificate[0];
+    }
+}

@@ -1,0 +1,126 @@
+package dev.earshot.runtime.tls;
+
+import dev.earshot.runtime.core.RefusedException;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManager;
+
+/**
+ * TLS 1.3 for one process or client of a group. Both sides show certificates. Whoever connects checks the host name too.
+ *
+ * <p>A certificate names its holder by a URI such as {@code earshot://orders/p1} among its subject alternative names. The files are read
+ * for each new connection, so they can be replaced at any time. While they do not fit together, the last ones that did are used.
+ * Thread-safe.
+ */
+public final class Tls {
+    /** The holder that is no process. */
+    public static final String CLIENT = "client";
+
+    private final KeyFiles files;
+    private final String group;
+    private final String self;
+    private final Consumer<String> notices;
+    private final AtomicLong refused = new AtomicLong();
+    private List<ByteBuffer> content;
+    private Credentials credentials;
+
+    /**
+     * For the holder of these files, such as {@code p1}.
+     *
+     * @param notices told what an operator should know
+     * @throws RefusedException if the files are not valid, or not the holder's
+     */
+    public Tls(KeyFiles files, String group, String holder, Consumer<String> notices) {
+        this.files = files;
+        this.group = group;
+        this.self = name(group, holder);
+        this.notices = notices;
+        this.content = content();
+        this.credentials = Credentials.read(files, self);
+    }
+
+    static String name(String group, String holder) {
+        return "earshot://" + group + "/" + holder;
+    }
+
+    private List<ByteBuffer> content() {
+        return Stream.concat(Stream.of(files.authority(), files.certificate()), files.key().stream())
+                .map(Credentials::content)
+                .map(ByteBuffer::wrap)
+                .toList();
+    }
+
+    private synchronized Credentials current() {
+        try {
+            List<ByteBuffer> now = content();
+            if (!now.equals(content)) {
+                credentials = Credentials.read(files, self);
+                content = now;
+                notices.accept("uses its new TLS files");
+            }
+        } catch (RefusedException e) {
+            notices.accept("keeps its old TLS files: " + e.getMessage());
+        }
+        return credentials;
+    }
+
+    /** Each connection has a context of its own, so no session is resumed without a look at the certificate. */
+    private SSLContext context(List<String> holders) {
+        Credentials own = current();
+        TrustManager trust = new NamedTrust(
+                own.trust(), holders.stream().map(holder -> name(group, holder)).toList(), why -> {
+                    refused.incrementAndGet();
+                    notices.accept("refuses a certificate: " + why);
+                });
+        try {
+            SSLContext context = SSLContext.getInstance("TLSv1.3");
+            context.init(own.keys(), new TrustManager[] {trust}, null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this JVM has no TLS 1.3", e);
+        }
+    }
+
+    private static SSLParameters parameters(boolean connecting) {
+        SSLParameters parameters = new SSLParameters(null, new String[] {"TLSv1.3"});
+        if (connecting) {
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        } else {
+            parameters.setNeedClientAuth(true);
+        }
+        return parameters;
+    }
+
+    /** An engine that connects to the host, or accepts a connection there, if one of the holders is at the other end. */
+    public SSLEngine engine(boolean connecting, String host, int port, List<String> holders) {
+        SSLEngine engine = context(holders).createSSLEngine(host, port);
+        engine.setUseClientMode(connecting);
+        engine.setSSLParameters(parameters(connecting));
+        return engine;
+    }
+
+    /** The same over a connected socket, after the handshake. */
+    public Socket secure(boolean connecting, String host, Socket plain, List<String> holders) throws IOException {
+        SSLSocket socket =
+                (SSLSocket) context(holders).getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+        socket.setUseClientMode(connecting);
+        socket.setSSLParameters(parameters(connecting));
+        socket.startHandshake();
+        return socket;
+    }
+
+    /** How many certificates it has refused. */
+    public long refused() {
+        return refused.get();
+    }
+}

@@ -1,0 +1,2 @@
+/** Mutual TLS, with certificates that name processes. */
+package dev.earshot.runtime.tls;
