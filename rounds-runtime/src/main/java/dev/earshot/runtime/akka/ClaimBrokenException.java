@@ -8,7 +8,8 @@ public final class ClaimBrokenException extends RuntimeException {
 
     private final transient BrokenRun run;
 
-    ClaimBrokenException(BrokenRun run) {
+    /** Of this run. */
+    public ClaimBrokenException(BrokenRun run) {
         super(run.report());
         this.run = run;
     }

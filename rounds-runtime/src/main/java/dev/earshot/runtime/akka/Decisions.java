@@ -28,7 +28,12 @@ public final class Decisions<O> {
      * @param failure what the code of a round threw
      */
     public record Outcome<O>(
-            Optional<O> value, int round, Optional<Pid> learnedFrom, Optional<ProcessFailure> failure) {}
+            Optional<O> value, int round, Optional<Pid> learnedFrom, Optional<ProcessFailure> failure) {
+        /** That of a process that has told nothing. */
+        public static <O> Outcome<O> none() {
+            return new Outcome<>(Optional.empty(), -1, Optional.empty(), Optional.empty());
+        }
+    }
 
     Decisions(long instance, Results results, Optional<RunRecord> record) {
         this.instance = instance;
@@ -122,5 +127,21 @@ public final class Decisions<O> {
                                     .orElse("nothing")));
         }
         return "instance " + instance + " " + shown;
+    }
+
+    /** What processes in other JVMs have told of an instance: the outcomes of p0, p1, … */
+    public static <O> Decisions<O> of(long instance, List<Outcome<O>> outcomes, Optional<RunRecord> record) {
+        Results results = new Results(outcomes.size());
+        for (int i = 0; i < outcomes.size(); i++) {
+            int p = i;
+            Outcome<O> it = outcomes.get(p);
+            it.value()
+                    .ifPresent(value -> it.learnedFrom()
+                            .ifPresentOrElse(
+                                    from -> results.learned(p, from.index(), value),
+                                    () -> results.output(p, it.round(), value)));
+            it.failure().ifPresent(failure -> results.failed(p, failure));
+        }
+        return new Decisions<>(instance, results, record);
     }
 }

@@ -81,7 +81,8 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
                         NOTICE,
                         settings.seed,
                         Journal.none(),
-                        Joining.whenTold()));
+                        Joining.whenTold(),
+                        false));
     }
 
     CompletionStage<Decisions<O>> propose(List<?> inputs, Duration within) {

@@ -10,6 +10,8 @@ public final class Batch {
     static final byte PRESENT = 3;
     static final byte DONE = 6;
     static final byte TOLD = 7;
+    /** The sender takes no part in the instance, and never will again. */
+    static final byte GONE = 8;
 
     int size;
     byte[] kinds;
@@ -111,5 +113,24 @@ public final class Batch {
     public void cut(int kept) {
         Arrays.fill(payloads, kept, size, null);
         size = kept;
+    }
+
+    /** The highest instance that it speaks of; {@link Long#MIN_VALUE} if it is empty. */
+    public long highest() {
+        long highest = Long.MIN_VALUE;
+        for (int i = 0; i < size; i++) {
+            highest = Math.max(highest, instances[i]);
+        }
+        return highest;
+    }
+
+    /** Takes out the second half of its messages, of which it has two at least. */
+    public Batch split() {
+        Batch second = new Batch(size - size / 2);
+        for (int i = size / 2; i < size; i++) {
+            second.addDelayed(kinds[i], instances[i], rounds[i], payloads[i], delay(i));
+        }
+        cut(size / 2);
+        return second;
     }
 }

@@ -21,6 +21,7 @@ public final class BatchCodec {
 
     /** The batch as bytes; how long its messages take on the way is no part of it. */
     public byte[] write(Batch batch) {
+        out.cut(0);
         out.writeByte(FORM);
         out.writeNumber(batch.size);
         long last = 0;
@@ -59,7 +60,7 @@ public final class BatchCodec {
         Batch batch = new Batch(Math.max(1, size));
         long instance = 0;
         for (int i = 0; i < size; i++) {
-            byte kind = (byte) in.readChoice(Batch.TOLD);
+            byte kind = (byte) in.readChoice(Batch.GONE);
             instance += in.readNumber();
             int round = kind < Batch.DONE ? (int) in.readNumber(0, Integer.MAX_VALUE) : 0;
             Object payload = null;
@@ -74,5 +75,20 @@ public final class BatchCodec {
             throw new MalformedException(in.remaining() + " bytes follow its end");
         }
         return batch;
+    }
+
+    /** Writes how long the messages are to take, for a network whose delays are injected. */
+    public static void writeDelays(Batch batch, ByteWriter out) {
+        for (int i = 0; i < batch.size; i++) {
+            out.writeNumber(batch.delay(i));
+        }
+    }
+
+    /** Gives the messages the delays that were written. */
+    public static void readDelays(Batch batch, ByteReader in) {
+        batch.delays = new long[batch.kinds.length];
+        for (int i = 0; i < batch.size; i++) {
+            batch.delays[i] = in.readNumber(0, Long.MAX_VALUE);
+        }
     }
 }

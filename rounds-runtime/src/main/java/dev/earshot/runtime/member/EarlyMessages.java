@@ -2,7 +2,6 @@ package dev.earshot.runtime.member;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /** Messages that came for instances that have not started here, by their numbers; a bounded number of them. */
@@ -22,23 +21,23 @@ final class EarlyMessages {
         this.most = most;
     }
 
-    /** Keeps a message; false if there are too many. */
-    boolean keep(int from, byte kind, long number, int round, Object payload) {
-        if (size == most) {
-            return false;
-        }
-        size++;
+    /** Keeps a message. Where there are too many, those of the lowest instance go: gives their number. */
+    int keep(int from, byte kind, long number, int round, Object payload) {
         messages.computeIfAbsent(number, key -> new ArrayList<>()).add(new Message(from, kind, round, payload));
-        return true;
+        int dropped = ++size > most ? messages.pollFirstEntry().getValue().size() : 0;
+        size -= dropped;
+        return dropped;
     }
 
-    /** Hands over what came for the instance, and what came for those before it, which did not start here. */
-    void handOver(long number, Handler handler) {
-        while (size > 0 && messages.firstKey() <= number) {
-            Map.Entry<Long, List<Message>> kept = messages.pollFirstEntry();
-            size -= kept.getValue().size();
-            for (Message message : kept.getValue()) {
-                handler.handle(message.from(), message.kind(), kept.getKey(), message.round(), message.payload());
+    /** Hands over what came for the instances from the first to the last. */
+    void handOver(long first, long last, Handler handler) {
+        for (Long number = messages.ceilingKey(first);
+                number != null && number <= last;
+                number = messages.higherKey(number)) {
+            List<Message> kept = messages.remove(number);
+            size -= kept.size();
+            for (Message message : kept) {
+                handler.handle(message.from(), message.kind(), number, message.round(), message.payload());
             }
         }
     }

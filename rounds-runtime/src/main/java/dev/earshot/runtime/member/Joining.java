@@ -10,8 +10,8 @@ import dev.earshot.specs.RoundProcess;
 @FunctionalInterface
 public interface Joining<P extends RoundProcess<?, ?>> {
     /**
-     * A message of an instance came whose number is above all that have started here. To join, {@linkplain MemberMachine#start start} the
-     * instances up to it in this call, in order; to wait until it is told otherwise that they start, do nothing.
+     * A message of an instance came whose number is not used here. To join, {@linkplain MemberMachine#start start} the instance in this
+     * call. To wait until it is told to start, do nothing.
      */
     void heardOf(MemberMachine<P> member, long instance, long time);
 

@@ -16,6 +16,13 @@ public interface Journal<P extends RoundProcess<?, ?>> {
      */
     void state(long instance, int round, P process);
 
+    /**
+     * The process has this result.
+     *
+     * @param round after which it put it out; -1 if it learned it
+     */
+    void result(long instance, int round, Object value);
+
     /** The process takes no further part in the instance, and sends nothing in it again. */
     void ended(long instance);
 
@@ -30,6 +37,9 @@ public interface Journal<P extends RoundProcess<?, ?>> {
         return new Journal<>() {
             @Override
             public void state(long instance, int round, P process) {}
+
+            @Override
+            public void result(long instance, int round, Object value) {}
 
             @Override
             public void ended(long instance) {}

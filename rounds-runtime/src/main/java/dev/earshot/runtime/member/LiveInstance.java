@@ -1,6 +1,7 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.core.RoundMachine;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 
 /** An instance that this process takes part in. */
@@ -12,6 +13,9 @@ final class LiveInstance<P extends RoundProcess<?, ?>> {
     boolean reported;
     /** What it put out or learned; null before. */
     Object result;
+
+    /** Who has said that it takes no part any more. */
+    PidSet gone = PidSet.empty();
 
     int timerRound;
     long deadline;

@@ -2,6 +2,7 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.core.Effects;
 import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -36,6 +37,7 @@ final class MachinePool<P extends RoundProcess<?, ?>> {
         it.instance = null;
         it.result = null;
         it.reported = false;
+        it.gone = PidSet.empty();
         if (!observed) {
             it.machine.renew();
             spare.addLast(it);

@@ -7,18 +7,22 @@ import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.Progress;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /**
  * One process of a group with all its instances: whatever runs it tells it what happens and when, asks it when it wants to
  * be woken, and carries its batches. One thread at a time.
  *
- * <p>Instances are numbered upwards, each number used once. So a message of a number above the last one started is for an
- * instance that will start here, and is kept for it; one of another number that is not live is for an instance that is
- * over, or that this process must not join: a process that comes back after a crash has lost its state, and takes part only
- * in what starts after that.
+ * <p>Each number of an instance is used once. A message of an unused number is for an instance that may start here, and is kept for
+ * it. One of a used number that is not live is for an instance that is over, or that this process must not join. After a crash a process
+ * {@linkplain #recover recovers} from its journal, or it {@linkplain #restart restarts} and takes part only in later instances.
  *
  * <p>It knows its own state, its own inputs, and what it was sent. What it sends is gathered by destination, and what it has to
  * tell of its instances too, until {@link #flush}: then its state is kept first. That it is done with an instance it tells the
@@ -37,6 +41,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final long seed;
     private final Journal<? super P> journal;
     private final Joining<P> joining;
+    private final boolean alone;
 
     private final InstanceMap<P> live = new InstanceMap<>();
     private final Deadlines<P> deadlines = new Deadlines<>();
@@ -57,7 +62,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final Outcomes<P> outcomes;
 
     private boolean up = true;
-    private long lastStarted = Long.MIN_VALUE;
+    private UsedNumbers used = new UsedNumbers();
     private long unclaimed;
     private long now;
     /** What its clock says. */
@@ -90,6 +95,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         this.seed = settings.seed();
         this.journal = settings.journal();
         this.joining = settings.joining();
+        this.alone = settings.alone();
     }
 
     private void at(long time) {
@@ -98,7 +104,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         clock = rate == 1 ? time : (long) (time * rate);
     }
 
-    /** An instance starts here, with the input of this process. Its number is above those of all earlier ones. */
+    /** An instance starts here, with the input of this process. Its number is not {@linkplain #hasUsed used}. */
     public void start(long number, Object input, Instance<P> instance, long time) {
         at(time);
         if (!up) {
@@ -118,7 +124,11 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     private void begin(long number, Object input, Instance<P> instance) {
-        lastStarted = number;
+        if (alone) {
+            used.add(number);
+        } else {
+            used.addUpTo(number);
+        }
         while (live.size() >= mostLive && done.oldest() != null) {
             drop(done.oldest(), End.STOPPED);
         }
@@ -134,16 +144,33 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         }
         live.put(it);
         turn.of(it);
-        it.machine.start(input, seed + number * 0x9e3779b97f4a7c15L, clock);
+        it.machine.start(input, coins(number), clock);
         reclaimIfEnded(it);
-        deliverKept(number);
+        if (early.size() > 0) {
+            early.handOver(alone ? number : Long.MIN_VALUE, number, this::handle);
+        }
     }
 
-    /** Hands over what came for the instance, and drops what came for those before it, which did not start here. */
-    private void deliverKept(long number) {
-        if (early.size() > 0) {
-            early.handOver(number, this::handle);
-        }
+    private long coins(long number) {
+        return seed + number * 0x9e3779b97f4a7c15L;
+    }
+
+    /**
+     * Goes on where the journal ends, before anything else is done. Live instances tell their results again.
+     *
+     * @param instances gives whom a live instance tells
+     */
+    public void recover(Recovered kept, LongFunction<Instance<P>> instances, long time) {
+        at(time);
+        used = kept.used();
+        kept.results().forEach(archive::put);
+        kept.live().forEach((number, persisted) -> {
+            LiveInstance<P> it = machines.forInstance(number, instances.apply(number));
+            live.put(it);
+            turn.of(it);
+            it.machine.resume(persisted, coins(number), clock);
+            reclaimIfEnded(it);
+        });
     }
 
     /** A batch arrived from this process, as whoever carried it knows. */
@@ -178,19 +205,30 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             machine.present(from, round, PROGRESS[kind - Batch.PRESENT], clock);
         } else if (kind == Batch.DONE) {
             machine.peerDone(from, clock);
-        } else {
+        } else if (kind == Batch.GONE) {
+            gone(it, from);
+        } else if (context.tells()) {
             machine.told(from, payload, clock);
         }
         reclaimIfEnded(it);
     }
 
+    /** A process that is left alone in an instance gives it up. */
+    private void gone(LiveInstance<P> it, int from) {
+        it.gone = it.gone.with(Pid.of(from));
+        it.machine.peerDone(from, clock);
+        if (it.gone.size() == context.n() - 1) {
+            it.machine.stop(End.STOPPED);
+        }
+    }
+
     private void notLive(int from, byte kind, long number, int round, Object payload) {
-        if (number > lastStarted) {
+        if (!used.contains(number)) {
             joining.heardOf(this, number, now);
-            if (number <= lastStarted) {
+            if (used.contains(number)) {
                 handle(from, kind, number, round, payload);
-            } else if (!early.keep(from, kind, number, round, payload)) {
-                unclaimed++;
+            } else {
+                unclaimed += early.keep(from, kind, number, round, payload);
             }
             return;
         }
@@ -199,8 +237,13 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
                 kind == Batch.ROUND + Progress.WORKING.ordinal() || kind == Batch.PRESENT + Progress.WORKING.ordinal();
         if (result != null && asks && context.tells()) {
             outbox.post(from, Batch.TOLD, number, 0, result, now);
-        } else if (asks) {
+            return;
+        }
+        if (asks) {
             unclaimed++;
+        }
+        if (alone && kind < Batch.DONE) {
+            outbox.post(from, Batch.GONE, number, 0, null, now);
         }
     }
 
@@ -312,8 +355,37 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     public void restart(long lastNumber) {
         if (!up) {
             up = true;
-            lastStarted = Math.max(lastStarted, lastNumber);
+            bar(lastNumber);
         }
+    }
+
+    /** No instance up to this one starts here from now on. */
+    public void bar(long lastNumber) {
+        used.addUpTo(lastNumber);
+    }
+
+    /** Whether the instance has started here, or never will. */
+    public boolean hasUsed(long number) {
+        return used.contains(number);
+    }
+
+    /** The result of the instance, which may not be kept yet; null if none is known. */
+    public Object result(long number) {
+        LiveInstance<P> it = live.get(number);
+        return it == null ? archive.get(number) : it.result;
+    }
+
+    /** All results that are known, by instance. */
+    public SortedMap<Long, Object> results() {
+        SortedMap<Long, Object> all = new TreeMap<>();
+        archive.addTo(all);
+        live.values().stream().filter(it -> it.result != null).forEach(it -> all.put(it.number, it.result));
+        return all;
+    }
+
+    /** The machine of a live instance, to be looked at. */
+    public Optional<RoundMachine<P>> machine(long number) {
+        return Optional.ofNullable(live.get(number)).map(it -> it.machine);
     }
 
     /** Takes an instance away, here as at the others. */
@@ -383,9 +455,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         return self;
     }
 
-    /** The number of the last instance that started here. */
+    /** The highest number that is used here. */
     public long lastStarted() {
-        return lastStarted;
+        return used.highest();
     }
 
     /** Whether it has not crashed, or has come back. */

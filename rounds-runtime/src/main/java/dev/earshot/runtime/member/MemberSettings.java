@@ -12,10 +12,18 @@ import java.util.Objects;
  * @param seed of all coin tosses
  * @param journal what it does not forget
  * @param joining which instances it joins when it hears of them
+ * @param alone whether nobody sees the whole group. Then instances may start in any order, and it tells those who speak of an instance
+ *     that is over here. Otherwise each start uses up the numbers below it.
  * @param <P> the process
  */
 public record MemberSettings<P extends RoundProcess<?, ?>>(
-        int mostLive, int archived, long noticeNanos, long seed, Journal<? super P> journal, Joining<P> joining) {
+        int mostLive,
+        int archived,
+        long noticeNanos,
+        long seed,
+        Journal<? super P> journal,
+        Joining<P> joining,
+        boolean alone) {
     /** A millisecond. */
     public static final long SOON = 1_000_000;
 
@@ -25,8 +33,8 @@ public record MemberSettings<P extends RoundProcess<?, ?>>(
         Objects.requireNonNull(joining, "joining");
     }
 
-    /** Without a journal, telling the others soon, and starting what it is told to. */
+    /** Without a journal, telling the others soon, in a group that somebody sees. */
     public static <P extends RoundProcess<?, ?>> MemberSettings<P> of(int mostLive, int archived, long seed) {
-        return new MemberSettings<>(mostLive, archived, SOON, seed, Journal.none(), Joining.whenTold());
+        return new MemberSettings<>(mostLive, archived, SOON, seed, Journal.none(), Joining.whenTold(), false);
     }
 }

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.member;
 
 import java.util.Arrays;
+import java.util.Map;
 
 /**
  * The results of the instances that ended last here, for those that come too late. As many as fit, one per number modulo
@@ -29,5 +30,14 @@ final class PastResults {
 
     void clear() {
         Arrays.fill(results, null);
+    }
+
+    /** Adds all that are known. */
+    void addTo(Map<Long, Object> all) {
+        for (int i = 0; i < numbers.length; i++) {
+            if (results[i] != null) {
+                all.put(numbers[i], results[i]);
+            }
+        }
     }
 }

@@ -88,19 +88,18 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     }
 
     @Override
-    public void started() {
-        journal.state(current.number, 0, current.machine.process());
+    public void persist(int round) {
+        journal.state(current.number, round, current.machine.process());
     }
 
     @Override
-    public void roundClosed(int round, Cause cause) {
-        journal.state(current.number, round + 1, current.machine.process());
-    }
+    public void roundClosed(int round, Cause cause) {}
 
     @Override
     public void output(int round, Object value) {
         current.reported = true;
         current.result = value;
+        journal.result(current.number, round, value);
         outcomes.output(current.instance, round, value);
         done.add(current, now + noticeNanos);
     }
@@ -109,6 +108,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     public void learned(int from, Object value) {
         current.reported = true;
         current.result = value;
+        journal.result(current.number, -1, value);
         outcomes.learned(current.instance, from, value);
         tellDone(current);
     }

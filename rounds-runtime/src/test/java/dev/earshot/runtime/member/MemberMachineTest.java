@@ -356,6 +356,9 @@ class MemberMachineTest {
         }
 
         @Override
+        public void result(long instance, int round, Object value) {}
+
+        @Override
         public void ended(long instance) {
             log.add("ended");
         }
@@ -375,7 +378,7 @@ class MemberMachineTest {
                 ProcessContext.of(PROTOCOL, n, Pid.of(0), POLICY),
                 faults.from(Pid.of(0), n),
                 (to, batch) -> log.add("sent to p" + to),
-                new MemberSettings<>(10, 10, MemberSettings.SOON, 0, journal, Joining.whenTold()));
+                new MemberSettings<>(10, 10, MemberSettings.SOON, 0, journal, Joining.whenTold(), false));
     }
 
     private final class Learning extends Told {
@@ -450,7 +453,8 @@ class MemberMachineTest {
                             MemberSettings.SOON,
                             0,
                             Journal.none(),
-                            (member, instance, time) -> member.start(instance, 10 + self, told, time))));
+                            (member, instance, time) -> member.start(instance, 10 + self, told, time),
+                            false)));
         }
 
         members.get(1).start(5, 1, told, now);

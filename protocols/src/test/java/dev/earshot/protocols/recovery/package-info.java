@@ -1,0 +1,2 @@
+/** The catalogue under crashes and recoveries. */
+package dev.earshot.protocols.recovery;

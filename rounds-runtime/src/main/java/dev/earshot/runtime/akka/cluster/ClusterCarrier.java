@@ -1,0 +1,184 @@
+package dev.earshot.runtime.akka.cluster;
+
+import akka.actor.Address;
+import akka.actor.AllDeadLetters;
+import akka.actor.BootstrapSetup;
+import akka.actor.setup.ActorSystemSetup;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.MailboxSelector;
+import akka.actor.typed.Props;
+import akka.actor.typed.eventstream.EventStream;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.cluster.ClusterEvent.CurrentClusterState;
+import akka.cluster.typed.Cluster;
+import akka.cluster.typed.JoinSeedNodes;
+import akka.remote.artery.tcp.SSLEngineProviderSetup;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.tls.Tls;
+import dev.earshot.runtime.wire.Carrier;
+import dev.earshot.runtime.wire.Connection;
+import dev.earshot.runtime.wire.Endpoint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Carries frames over Artery TCP between the nodes of an Akka Cluster. They go to the addresses in the file, whether or not a node is
+ * up or reachable there: what the cluster believes is a {@linkplain #hint hint} for people.
+ */
+public final class ClusterCarrier implements Carrier {
+    private static final String SYSTEM = "earshot";
+    private static final String GATE = "earshot-frames";
+
+    private final GroupConfig group;
+    private final Endpoint own;
+    private final Optional<Tls> tls;
+    private final AtomicLong dropped = new AtomicLong();
+    private final List<ActorRef<byte[]>> gates = new ArrayList<>();
+    private ActorSystem<?> system;
+    private boolean owned;
+
+    /** For the process with this name, with what {@link GroupConfig#tls} gives for it. Nothing is started yet. */
+    public ClusterCarrier(GroupConfig group, String process, Optional<Tls> tls) {
+        if (group.keys().isPresent() != tls.isPresent()) {
+            throw new IllegalArgumentException(
+                    "a carrier has TLS exactly if its group has; give what GroupConfig.tls gives");
+        }
+        this.group = group;
+        this.own = group.members().get(group.indexOf(process));
+        this.tls = tls;
+    }
+
+    /**
+     * Starts an actor system of the caller's, in which this carrier is to run. The caller terminates it. Earshot sets its addresses, its TLS
+     * and that nobody is downed, since who speaks is known by these.
+     *
+     * @param settings all other settings, such as {@code ConfigFactory.load()}
+     * @throws RefusedException if the port is in use
+     */
+    public <T> ActorSystem<T> system(Behavior<T> guardian, Config settings) {
+        Connection.drop(own.listen(own.port()));
+        Config all = ConfigFactory.parseMap(Map.of(
+                        "transport",
+                        tls.isPresent() ? "tls-tcp" : "tcp",
+                        "canonical.hostname",
+                        host(own),
+                        "canonical.port",
+                        own.port(),
+                        "bind.hostname",
+                        own.bind(),
+                        "bind.port",
+                        own.port()))
+                .atPath("akka.remote.artery")
+                .withFallback(resource("earshot-cluster.conf"))
+                .withFallback(settings)
+                .withFallback(ConfigFactory.defaultReferenceUnresolved(ActorSystem.class.getClassLoader()))
+                .resolve();
+        ActorSystemSetup setup =
+                ActorSystemSetup.create(BootstrapSetup.create(all).withClassloader(ActorSystem.class.getClassLoader()));
+        if (tls.isPresent()) {
+            setup = setup.withSetup(SSLEngineProviderSetup.create(any -> new MemberEngines(group, tls.get())));
+        }
+        try {
+            ActorSystem<T> created = ActorSystem.create(guardian, SYSTEM, setup);
+            system = created;
+            return created;
+        } catch (akka.remote.RemoteTransportException e) {
+            throw own.unbound(own.port(), e);
+        }
+    }
+
+    private static Config resource(String name) {
+        return ConfigFactory.parseResources(ClusterCarrier.class.getClassLoader(), name);
+    }
+
+    static String host(Endpoint member) {
+        return member.host().contains(":") ? "[" + member.host() + "]" : member.host();
+    }
+
+    private static Address address(Endpoint member) {
+        return new Address("akka", SYSTEM, host(member), member.port());
+    }
+
+    @Override
+    public void open(Consumer<byte[]> frames, Consumer<RuntimeException> failed) {
+        if (system == null) {
+            system(Behaviors.empty(), resource("earshot-akka.conf"));
+            owned = true;
+        }
+        system.systemActorOf(
+                passing(byte[].class, frames),
+                GATE,
+                MailboxSelector.bounded(1024).withDispatcherFromConfig("akka.remote.default-remote-dispatcher"));
+        ActorRef<AllDeadLetters> counter =
+                system.systemActorOf(passing(AllDeadLetters.class, this::count), "earshot-dropped", Props.empty());
+        system.eventStream().tell(new EventStream.Subscribe<>(AllDeadLetters.class, counter));
+        for (Endpoint member : group.members()) {
+            gates.add(ActorRefResolver.get(system).resolveActorRef(address(member) + "/system/" + GATE));
+        }
+        Cluster.get(system)
+                .manager()
+                .tell(new JoinSeedNodes(
+                        group.members().stream().map(ClusterCarrier::address).toList()));
+        system.getWhenTerminated()
+                .thenRun(() -> failed.accept(
+                        new RefusedException("the actor system of the member has terminated; start the member again")));
+    }
+
+    private void count(AllDeadLetters letter) {
+        if (letter.message() instanceof byte[]) {
+            dropped.incrementAndGet();
+        }
+    }
+
+    /** Another node can send an actor anything, so the type is checked. */
+    private static <T> Behavior<T> passing(Class<T> type, Consumer<T> to) {
+        return Behaviors.receive(Object.class)
+                .onMessage(type, message -> {
+                    to.accept(message);
+                    return Behaviors.same();
+                })
+                .build()
+                .narrow();
+    }
+
+    @Override
+    public void send(int to, byte[] frame) {
+        gates.get(to).tell(frame);
+    }
+
+    @Override
+    public String hint(int process) {
+        CurrentClusterState state = Cluster.get(system).state();
+        for (akka.cluster.Member node : state.getMembers()) {
+            if (node.address().equals(address(group.members().get(process)))) {
+                return state.getUnreachable().contains(node)
+                        ? "unreachable"
+                        : node.status().toString().toLowerCase(Locale.ROOT);
+            }
+        }
+        return "outside";
+    }
+
+    @Override
+    public long dropped() {
+        return dropped.get();
+    }
+
+    @Override
+    public void close() {
+        if (owned) {
+            system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
+        }
+    }
+}

@@ -1,0 +1,332 @@
+package dev.earshot.runtime.client;
+
+import dev.earshot.runtime.akka.Decisions;
+import dev.earshot.runtime.akka.Decisions.Outcome;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.tls.Tls;
+import dev.earshot.runtime.wire.Connection;
+import dev.earshot.runtime.wire.Daemons;
+import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Wire;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Gives the members of a group their inputs, and collects their results. Inputs for a member that it does not reach go through one that
+ * it does. It connects and asks again until it has an answer. Thread-safe; stages are completed on its threads.
+ */
+public final class Client implements AutoCloseable {
+    private static final long BEAT_MILLIS = 250;
+    /** After so many beats a proposal is repeated. */
+    private static final int REPEAT = 4;
+
+    /**
+     * How a client works.
+     *
+     * @param values what the type parameter of the algorithm stands for
+     * @param through the members that it talks to
+     * @param group in which it proposes, counted from 0
+     * @param patience an instance that has a result waits so long, from its proposal, for those of the other members that are reached
+     * @param insecure whether it may go without TLS beyond loopback
+     */
+    public record Settings(Class<?> values, PidSet through, int group, Duration patience, boolean insecure) {}
+
+    /**
+     * What a client knows of a member.
+     *
+     * @param status its last one, while it is reached
+     * @param trouble otherwise why it is not
+     * @param misfit whether that is more than silence: something is configured wrongly
+     */
+    public record Contact(Optional<MemberStatus> status, String trouble, boolean misfit) {}
+
+    private static final class Proposal {
+        final CompletableFuture<Decisions<Object>> future = new CompletableFuture<>();
+        final long instance;
+        final Frame.Input[] inputs;
+        final Reply[] replies;
+        long beats;
+
+        Proposal(long instance, Frame.Input[] inputs) {
+            this.instance = instance;
+            this.inputs = inputs;
+            this.replies = new Reply[inputs.length];
+        }
+    }
+
+    private final GroupConfig config;
+    private final Settings settings;
+    private final Wire wire;
+    private final Optional<Tls> tls;
+    private final Connection[] connections;
+    private final Contact[] contacts;
+    private final Map<Long, Proposal> open = new LinkedHashMap<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private long last;
+
+    private Client(GroupConfig config, Protocol<?> protocol, Settings settings) {
+        this.config = config;
+        this.settings = settings;
+        this.wire = new Wire(config.name(), config.n(), config.groups(), protocol, settings.values(), false);
+        this.tls = config.tls(Tls.CLIENT, settings.insecure(), notice -> {});
+        this.connections = new Connection[config.n()];
+        this.contacts = new Contact[config.n()];
+        Arrays.setAll(
+                contacts,
+                p -> settings.through().contains(p) ? null : new Contact(Optional.empty(), "it is not asked", false));
+    }
+
+    /**
+     * Returns when it has tried each member once.
+     *
+     * @throws RefusedException if its own certificate is not valid
+     */
+    public static Client connect(GroupConfig config, Protocol<?> protocol, Settings settings)
+            throws InterruptedException {
+        Client client = new Client(config, protocol, settings);
+        settings.through()
+                .forEach(p -> Daemons.start("earshot-client-" + p, () -> client.repeat(() -> client.talk(p.index()))));
+        Daemons.start("earshot-client-beat", () -> client.repeat(client::beat));
+        synchronized (client) {
+            try {
+                while (Arrays.asList(client.contacts).contains(null)) {
+                    client.wait();
+                }
+            } catch (InterruptedException e) {
+                client.close();
+                throw e;
+            }
+        }
+        return client;
+    }
+
+    private void repeat(Runnable step) {
+        try {
+            do {
+                step.run();
+            } while (!closed.await(BEAT_MILLIS, TimeUnit.MILLISECONDS));
+        } catch (InterruptedException e) {
+            close();
+        }
+    }
+
+    /** What it knows of p0, p1, … */
+    public synchronized List<Contact> contacts() {
+        return List.of(contacts);
+    }
+
+    /**
+     * Demands that the client itself is not what does not fit.
+     *
+     * @throws RefusedException if it reaches no member, and some does not fit
+     */
+    public synchronized void refuseMisfit() {
+        if (Stream.of(connections).allMatch(Objects::isNull)) {
+            Stream.of(contacts).filter(Contact::misfit).findFirst().ifPresent(contact -> {
+                throw new RefusedException(contact.trouble());
+            });
+        }
+    }
+
+    /**
+     * The instance above all that it has heard of. Two clients may take the same one. Each process then has the input that reached it first,
+     * and both clients get the same results.
+     */
+    public synchronized long next() {
+        return last + 1;
+    }
+
+    /**
+     * Proposes the inputs of p0, p1, … in an instance. Of one that is decided it gives the results that are remembered.
+     *
+     * @return the outcomes, when all members that it reaches have answered. It is cancelled if the client is closed before.
+     * @throws IllegalArgumentException if the inputs are not n, or cannot be sent
+     */
+    public synchronized CompletionStage<Decisions<Object>> propose(long instance, List<?> inputs) {
+        if (inputs.size() != config.n()) {
+            throw new IllegalArgumentException(inputs.size() + " inputs for a group of " + config.n());
+        }
+        Frame.Input[] all = new Frame.Input[config.n()];
+        Arrays.setAll(all, p -> wire.input(p, settings.group(), instance, inputs.get(p)));
+        if (closed.getCount() == 0) {
+            return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
+        }
+        last = Math.max(last, instance);
+        Proposal proposal = open.computeIfAbsent(instance, key -> new Proposal(instance, all));
+        send(proposal);
+        flush();
+        return proposal.future;
+    }
+
+    private void send(Proposal proposal) {
+        int n = connections.length;
+        for (Frame.Input input : proposal.inputs) {
+            Connection through = connections[input.process()];
+            for (int i = 0; i < n && through == null; i++) {
+                through = connections[(int) ((proposal.beats / REPEAT + i) % n)];
+            }
+            if (through != null && proposal.replies[input.process()] == null) {
+                through.send(out -> wire.write(input, out));
+            }
+        }
+    }
+
+    private void flush() {
+        for (Connection connection : connections) {
+            if (connection != null) {
+                connection.flush();
+            }
+        }
+    }
+
+    private void talk(int p) {
+        Contact lost;
+        try (Connection connection = Connection.to(p, config.members().get(p), tls, wire.owner(p))) {
+            connection.send(Wire::writeQuestion);
+            connection.flush();
+            while (closed.getCount() > 0) {
+                ByteReader in = connection.read();
+                settle(done -> wire.readAnswers(
+                        in, reply -> replied(p, reply, done), status -> reached(p, connection, status)));
+            }
+            return;
+        } catch (IOException e) {
+            lost = new Contact(
+                    Optional.empty(),
+                    e.getMessage() == null ? "it has hung up" : e.getMessage().toLowerCase(Locale.ROOT),
+                    false);
+        } catch (RefusedException | MalformedException e) {
+            lost = new Contact(Optional.empty(), e.getMessage(), true);
+        }
+        Contact contact = lost;
+        settle(done -> {
+            connections[p] = null;
+            contacts[p] = contact;
+            notifyAll();
+            open.values().stream().filter(this::isDone).forEach(done::add);
+        });
+    }
+
+    private void reached(int p, Connection connection, MemberStatus status) {
+        contacts[p] = new Contact(Optional.of(status), "", false);
+        last = Math.max(last, status.highest());
+        if (connections[p] == null) {
+            connections[p] = connection;
+            open.values().forEach(this::send);
+            flush();
+            notifyAll();
+        }
+    }
+
+    private void replied(int p, Reply reply, List<Proposal> done) {
+        Proposal proposal = open.get(reply.instance());
+        if (proposal != null && reply.kind() != Reply.Kind.BUSY && proposal.replies[p] == null) {
+            proposal.replies[p] = reply;
+            if (isDone(proposal)) {
+                done.add(proposal);
+            }
+        }
+    }
+
+    private void beat() {
+        settle(done -> {
+            Stream.of(connections).filter(Objects::nonNull).forEach(connection -> connection.send(Wire::writeQuestion));
+            for (Proposal proposal : open.values()) {
+                if (isDone(proposal)) {
+                    done.add(proposal);
+                } else if (++proposal.beats % REPEAT == 0) {
+                    send(proposal);
+                }
+            }
+            flush();
+        });
+    }
+
+    private boolean isDone(Proposal proposal) {
+        boolean some = false;
+        boolean result = false;
+        boolean awaited = false;
+        for (int p = 0; p < connections.length; p++) {
+            Reply reply = proposal.replies[p];
+            if (reply != null && reply.kind() == Reply.Kind.FAILED) {
+                return true;
+            }
+            some |= reply != null;
+            result |= reply != null && reply.isResult();
+            awaited |= reply == null
+                    && connections[p] != null
+                    && contacts[p].status().orElseThrow().admitted();
+        }
+        return some && !awaited
+                || result && proposal.beats * BEAT_MILLIS >= settings.patience().toMillis();
+    }
+
+    /** Makes a change under the lock, and completes outside it the proposals that the change names. */
+    private void settle(Consumer<List<Proposal>> change) {
+        List<Proposal> done = new ArrayList<>();
+        synchronized (this) {
+            change.accept(done);
+            done.forEach(proposal -> open.remove(proposal.instance));
+        }
+        for (Proposal proposal : done) {
+            proposal.future.complete(Decisions.of(
+                    proposal.instance,
+                    Stream.of(proposal.replies).map(Client::outcome).toList(),
+                    Optional.empty()));
+        }
+    }
+
+    private static Outcome<Object> outcome(Reply reply) {
+        return switch (reply == null ? Reply.Kind.ABSENT : reply.kind()) {
+            case OUTPUT ->
+                new Outcome<>(Optional.ofNullable(reply.value()), reply.number(), Optional.empty(), Optional.empty());
+            case LEARNED ->
+                new Outcome<>(
+                        Optional.ofNullable(reply.value()), -1, Optional.of(Pid.of(reply.number())), Optional.empty());
+            case FAILED ->
+                new Outcome<>(
+                        Optional.empty(),
+                        -1,
+                        Optional.empty(),
+                        Optional.of(ProcessFailure.reported((String) reply.value(), false)));
+            case ABSENT, BUSY -> Outcome.none();
+        };
+    }
+
+    /** Hangs up. Instances that have begun go on without it. */
+    @Override
+    public void close() {
+        List<Proposal> cancelled;
+        synchronized (this) {
+            closed.countDown();
+            cancelled = List.copyOf(open.values());
+            open.clear();
+            Stream.of(connections).filter(Objects::nonNull).forEach(Connection::close);
+        }
+        cancelled.forEach(proposal -> proposal.future.cancel(false));
+    }
+}

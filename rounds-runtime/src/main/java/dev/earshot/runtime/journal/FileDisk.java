@@ -1,0 +1,151 @@
+package dev.earshot.runtime.journal;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import dev.earshot.runtime.core.RefusedException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A file in a folder that one process has locked. A folder that is not there is made when something is written. */
+public final class FileDisk implements Disk {
+    /** The folders that this JVM has locked: to open and close a lock file a second time would release its lock. */
+    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+
+    private static final int PIECE = 1 << 16;
+
+    private final Path folder;
+    private final Path file;
+    private Path locked;
+    private FileChannel lock;
+    private FileChannel channel;
+
+    /** In this folder; nothing is touched yet. */
+    public FileDisk(Path folder) {
+        this.folder = folder.toAbsolutePath().normalize();
+        this.file = this.folder.resolve("journal");
+    }
+
+    @Override
+    public Optional<byte[]> read() throws IOException {
+        Path existing = existing();
+        if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
+            throw new IOException(existing + " is no folder to write in");
+        }
+        if (!existing.equals(folder)) {
+            return Optional.empty();
+        }
+        lock();
+        return Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
+                ? Optional.empty()
+                : Optional.of(Files.readAllBytes(file));
+    }
+
+    private Path existing() {
+        Path existing = folder;
+        while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = existing.getParent();
+        }
+        return existing;
+    }
+
+    private void lock() throws IOException {
+        Path real = folder.toRealPath();
+        if (LOCKED.add(real)) {
+            locked = real;
+            lock = FileChannel.open(folder.resolve("lock"), CREATE, WRITE);
+            if (lock.tryLock() != null) {
+                return;
+            }
+        }
+        throw new RefusedException(
+                "the journal " + file + " is locked by a process that is running; stop that one first");
+    }
+
+    @Override
+    public void write(int offset, byte[] sectors) throws IOException {
+        put(ByteBuffer.wrap(sectors), offset);
+        channel.force(false);
+    }
+
+    private void put(ByteBuffer bytes, int offset) throws IOException {
+        while (bytes.hasRemaining()) {
+            channel.write(bytes, offset + bytes.position());
+        }
+    }
+
+    @Override
+    public void replace(byte[] sectors, int size) throws IOException {
+        if (lock == null) {
+            create();
+        }
+        if (channel != null) {
+            channel.close();
+        }
+        Path next = folder.resolve("journal.next");
+        try {
+            channel = FileChannel.open(next, CREATE, WRITE, TRUNCATE_EXISTING);
+            put(ByteBuffer.wrap(sectors), 0);
+            // zeros are written, so that later syncs need no room and change no metadata
+            ByteBuffer zeros = ByteBuffer.allocate(PIECE);
+            for (int at = sectors.length; at < size; at += PIECE) {
+                put(zeros.clear().limit(Math.min(PIECE, size - at)), at);
+            }
+            channel.force(true);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(next);
+        }
+        sync(folder);
+    }
+
+    private void create() throws IOException {
+        Path existing = existing();
+        Files.createDirectories(folder);
+        lock();
+        if (Files.exists(file)) {
+            throw new IOException("it was not there when this process started, and is now");
+        }
+        for (Path made = folder; !made.equals(existing); made = made.getParent()) {
+            sync(made.getParent());
+        }
+    }
+
+    private static void sync(Path directory) throws IOException {
+        try (FileChannel names = FileChannel.open(directory, READ)) {
+            names.force(true);
+        }
+    }
+
+    @Override
+    public void close() {
+        for (FileChannel open : new FileChannel[] {channel, lock}) {
+            try {
+                if (open != null) {
+                    open.close();
+                }
+            } catch (IOException e) {
+                // all that is relied on was synced before
+            }
+        }
+        if (locked != null) {
+            LOCKED.remove(locked);
+            locked = null;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return file.toString();
+    }
+}

@@ -1,0 +1,183 @@
+package dev.earshot.runtime.journal;
+
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.Codec;
+import dev.earshot.runtime.core.Persisted;
+import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.runtime.member.Recovered;
+import dev.earshot.runtime.member.UsedNumbers;
+import dev.earshot.specs.RoundProcess;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** What a journal knows of one group, with what of it has not been written. */
+final class GroupJournal<P extends RoundProcess<?, ?>> {
+    private static final int HAS_RESULT = 1;
+    private static final int ENDED = 2;
+
+    private static final class Entry {
+        final long number;
+        /** Of the last rounds; null when it has ended. */
+        Deque<Object[]> states = new ArrayDeque<>(1);
+
+        int round;
+        Object result;
+        int resultRound;
+        boolean changed;
+        int unwrittenStates;
+        boolean unwrittenResult;
+
+        Entry(long number) {
+            this.number = number;
+        }
+    }
+
+    private final ProcessContext<P> context;
+    private final Codec<Object[]> states;
+    private final Codec<Object> outputs;
+    private final int mostPast;
+    private final Map<Long, Entry> live = new LinkedHashMap<>();
+    private final Deque<Entry> past = new ArrayDeque<>();
+    private final List<Entry> changed = new ArrayList<>();
+    private UsedNumbers used = new UsedNumbers();
+
+    GroupJournal(ProcessContext<P> context, Codec<Object[]> states, Codec<Object> outputs, int mostPast) {
+        this.context = context;
+        this.states = states;
+        this.outputs = outputs;
+        this.mostPast = mostPast;
+    }
+
+    void state(long instance, int round, P process) {
+        Entry entry = changing(instance);
+        entry.round = round;
+        push(entry, context.protocol().fields().values(process));
+        entry.unwrittenStates++;
+    }
+
+    void result(long instance, int round, Object value) {
+        Entry entry = changing(instance);
+        entry.result = value;
+        entry.resultRound = round;
+        entry.unwrittenResult = true;
+    }
+
+    /** Whether it had a result. */
+    boolean ended(long instance) {
+        Entry entry = changing(instance);
+        end(entry);
+        return entry.result != null;
+    }
+
+    private Entry changing(long number) {
+        Entry entry = entry(number);
+        if (!entry.changed) {
+            entry.changed = true;
+            changed.add(entry);
+        }
+        return entry;
+    }
+
+    private Entry entry(long number) {
+        Entry entry = live.get(number);
+        if (entry == null) {
+            entry = new Entry(number);
+            live.put(number, entry);
+            used.add(number);
+        }
+        return entry;
+    }
+
+    private void push(Entry entry, Object[] state) {
+        if (entry.states.size() == context.statesToKeep()) {
+            entry.states.removeFirst();
+        }
+        entry.states.addLast(state);
+    }
+
+    private void end(Entry entry) {
+        live.remove(entry.number);
+        entry.states = null;
+        if (entry.result != null) {
+            past.addLast(entry);
+        }
+        if (past.size() > mostPast) {
+            past.removeFirst();
+        }
+    }
+
+    void writeChanges(ByteWriter out) {
+        out.writeNumber(changed.size());
+        for (Entry entry : changed) {
+            write(entry, entry.unwrittenStates, entry.unwrittenResult, out);
+            entry.changed = false;
+            entry.unwrittenStates = 0;
+            entry.unwrittenResult = false;
+        }
+        changed.clear();
+    }
+
+    void writeAll(ByteWriter out) {
+        used.write(out);
+        out.writeNumber(past.size() + live.size());
+        past.forEach(entry -> write(entry, 0, true, out));
+        live.values().forEach(entry -> write(entry, Integer.MAX_VALUE, entry.result != null, out));
+    }
+
+    private void write(Entry entry, int lastStates, boolean result, ByteWriter out) {
+        out.writeNumber(entry.number);
+        out.writeByte((result ? HAS_RESULT : 0) | (entry.states == null ? ENDED : 0));
+        if (result) {
+            out.writeNumber(entry.resultRound);
+            outputs.write(entry.result, out);
+        }
+        if (entry.states == null) {
+            return;
+        }
+        int left = entry.states.size();
+        out.writeNumber(entry.round);
+        out.writeNumber(Math.min(left, lastStates));
+        for (Object[] state : entry.states) {
+            if (left-- <= lastStates) {
+                states.write(state, out);
+            }
+        }
+    }
+
+    /** Reads what {@link #writeAll} wrote, or {@link #writeChanges}. */
+    void read(ByteReader in, boolean all) {
+        if (all) {
+            used = UsedNumbers.read(in);
+        }
+        for (int entries = in.readLength(); entries > 0; entries--) {
+            Entry entry = entry(in.readNumber());
+            int flags = in.readChoice(HAS_RESULT | ENDED);
+            if ((flags & HAS_RESULT) != 0) {
+                entry.resultRound = (int) in.readNumber();
+                entry.result = outputs.read(in);
+            }
+            if ((flags & ENDED) != 0) {
+                end(entry);
+                continue;
+            }
+            entry.round = (int) in.readNumber();
+            for (long left = in.readNumber(); left > 0; left--) {
+                push(entry, states.read(in));
+            }
+        }
+    }
+
+    Recovered recovered() {
+        Map<Long, Persisted> persisted = new LinkedHashMap<>();
+        live.forEach((number, it) ->
+                persisted.put(number, new Persisted(it.round, List.copyOf(it.states), it.result, it.resultRound)));
+        Map<Long, Object> results = new LinkedHashMap<>();
+        past.forEach(it -> results.put(it.number, it.result));
+        return new Recovered(used.copy(), persisted, results);
+    }
+}

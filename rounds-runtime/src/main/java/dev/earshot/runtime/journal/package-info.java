@@ -1,0 +1,2 @@
+/** What a process has promised, kept on a disk. */
+package dev.earshot.runtime.journal;

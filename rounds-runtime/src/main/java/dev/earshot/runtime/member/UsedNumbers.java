@@ -1,0 +1,93 @@
+package dev.earshot.runtime.member;
+
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.ByteWriter;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The numbers of instances that must not start again: all up to the highest one, but for some gaps. Memory is bounded, since the lowest
+ * gap is closed when there are too many. So the set may grow by more than is added, and it never shrinks.
+ */
+public final class UsedNumbers {
+    static final int MOST_GAPS = 1 << 12;
+
+    /** From the first unused number of a gap to its last. */
+    private final TreeMap<Long, Long> gaps = new TreeMap<>();
+
+    private long highest = Long.MIN_VALUE;
+
+    /** The highest one; {@link Long#MIN_VALUE} at first. */
+    public long highest() {
+        return highest;
+    }
+
+    /** Whether the number is used. */
+    public boolean contains(long number) {
+        return number <= highest && gapOf(number) == null;
+    }
+
+    private Map.Entry<Long, Long> gapOf(long number) {
+        Map.Entry<Long, Long> gap = gaps.floorEntry(number);
+        return gap != null && number <= gap.getValue() ? gap : null;
+    }
+
+    /** Uses one number. */
+    public void add(long number) {
+        if (number > highest) {
+            leave(highest + 1, number - 1);
+            highest = number;
+            return;
+        }
+        Map.Entry<Long, Long> gap = gapOf(number);
+        if (gap != null) {
+            gaps.remove(gap.getKey());
+            leave(gap.getKey(), number - 1);
+            leave(number + 1, gap.getValue());
+        }
+    }
+
+    private void leave(long first, long last) {
+        if (first <= last) {
+            gaps.put(first, last);
+        }
+        if (gaps.size() > MOST_GAPS) {
+            gaps.pollFirstEntry();
+        }
+    }
+
+    void addUpTo(long number) {
+        add(number);
+        if (!gaps.isEmpty()) {
+            gaps.headMap(number).clear();
+        }
+    }
+
+    /** The same numbers in a set of their own. */
+    public UsedNumbers copy() {
+        UsedNumbers copy = new UsedNumbers();
+        copy.highest = highest;
+        copy.gaps.putAll(gaps);
+        return copy;
+    }
+
+    /** Writes them. */
+    public void write(ByteWriter out) {
+        out.writeNumber(highest);
+        out.writeNumber(gaps.size());
+        gaps.forEach((first, last) -> {
+            out.writeNumber(first);
+            out.writeNumber(last);
+        });
+    }
+
+    /** Reads what was written. */
+    public static UsedNumbers read(ByteReader in) {
+        UsedNumbers used = new UsedNumbers();
+        used.highest = in.readNumber();
+        for (int left = in.readLength(); left > 0; left--) {
+            used.leave(in.readNumber(), in.readNumber());
+        }
+        return used;
+    }
+}

@@ -1,0 +1,323 @@
+package dev.earshot.runtime.node;
+
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.member.Instance;
+import dev.earshot.runtime.member.Joining;
+import dev.earshot.runtime.member.Journal;
+import dev.earshot.runtime.member.MemberMachine;
+import dev.earshot.runtime.member.MemberSettings;
+import dev.earshot.runtime.member.Recovered;
+import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.Reply;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.RoundProcess;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.function.LongFunction;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.IntStream;
+
+/** The groups of a member, with who waits for which instance. A group costs nothing until it is used, and no time while it is idle. */
+final class Groups<P extends RoundProcess<?, ?>> {
+    private record Name(int group, long instance) {}
+
+    /** The results of a group of so many instances are remembered at least. */
+    private static final int FEWEST = 64;
+
+    private final GroupConfig config;
+    private final ProcessContext<P> context;
+    private final IntFunction<Journal<P>> journals;
+    private final FrameOutbox outbox;
+    private final Probe<P> probe;
+    private final LongFunction<?> joining;
+    private final long seed;
+    private final Faults.Sender faults;
+    private final Map<Integer, MemberMachine<P>> machines = new HashMap<>();
+    private final Set<MemberMachine<P>> active = new LinkedHashSet<>();
+    /** The oldest first. */
+    private final Map<Name, Undecided> undecided = new LinkedHashMap<>();
+
+    private final ObjLongConsumer<Reply> told;
+    /** Negative until the member is admitted. */
+    private long floor = -1;
+
+    private long highest;
+    private long now;
+    private int live;
+
+    /** @param told takes what became of each instance, and how many nanoseconds that took */
+    Groups(
+            GroupConfig config,
+            ProcessContext<P> context,
+            IntFunction<Journal<P>> journals,
+            FrameOutbox outbox,
+            Probe<P> probe,
+            LongFunction<?> joining,
+            ObjLongConsumer<Reply> told) {
+        this.config = config;
+        this.context = context;
+        this.journals = journals;
+        this.outbox = outbox;
+        this.probe = probe;
+        this.joining = joining;
+        this.told = told;
+        this.seed = probe == null ? new SecureRandom().nextLong() : probe.seed();
+        this.faults = (probe == null ? Faults.seeded(0) : probe.faults()).from(context.self(), context.n());
+    }
+
+    /** What each group has of a bound that all share, as a power of two. */
+    static int share(GroupConfig config, int bound) {
+        return Integer.highestOneBit(2 * Math.max(FEWEST, bound / config.groups()) - 1);
+    }
+
+    void at(long time) {
+        now = time;
+    }
+
+    private MemberMachine<P> machine(int group) {
+        MemberMachine<P> machine = machines.get(group);
+        if (machine == null) {
+            Joining<P> join = joining == null
+                    ? Joining.whenTold()
+                    : (member, instance, time) -> propose(group, instance, joining.apply(instance), null);
+            machine = new MemberMachine<>(
+                    context,
+                    faults,
+                    (to, batch) -> outbox.add(to, new Frame.Messages(group, batch)),
+                    new MemberSettings<>(
+                            share(config, 2 * config.mostInstances()),
+                            share(config, config.results()),
+                            MemberSettings.SOON,
+                            seed + group,
+                            journals.apply(group),
+                            join,
+                            true));
+            machine.bar(floor);
+            machines.put(group, machine);
+        }
+        active.add(machine);
+        return machine;
+    }
+
+    void recover(int group, Recovered kept) {
+        highest = Math.max(highest, kept.used().highest());
+        machine(group).recover(kept, instance -> open(new Name(group, instance), null), now);
+        machine(group).bar(floor);
+    }
+
+    /** The member takes part from now on, in instances above this one. What was proposed before starts. */
+    void admit(long above) {
+        floor = above;
+        highest = Math.max(highest, floor);
+        List.copyOf(undecided.values()).forEach(this::start);
+    }
+
+    boolean isAdmitted() {
+        return floor >= 0;
+    }
+
+    /** @param asker who is to get the reply; null for nobody */
+    void propose(int group, long instance, Object input, Consumer<Reply> asker) {
+        Name name = new Name(group, instance);
+        Undecided it = undecided.get(name);
+        if (it != null) {
+            it.ask(asker);
+            return;
+        }
+        boolean over = isAdmitted() && machine(group).hasUsed(instance);
+        if (!over && undecided.size() < config.mostInstances()) {
+            it = open(name, input);
+            it.ask(asker);
+            if (isAdmitted()) {
+                start(it);
+            }
+        } else if (asker != null) {
+            // a result that is not kept yet is among the undecided
+            Object result = over ? machine(group).result(instance) : null;
+            asker.accept(
+                    result == null
+                            ? new Reply(group, instance, over ? Reply.Kind.ABSENT : Reply.Kind.BUSY, 0, null)
+                            : new Reply(
+                                    group,
+                                    instance,
+                                    Reply.Kind.LEARNED,
+                                    context.self().index(),
+                                    result));
+        }
+    }
+
+    private Undecided open(Name name, Object input) {
+        Undecided it = new Undecided(name, input);
+        undecided.put(name, it);
+        return it;
+    }
+
+    private void start(Undecided it) {
+        MemberMachine<P> machine = machine(it.name.group());
+        if (machine.hasUsed(it.name.instance())) {
+            it.absent(machine.self());
+            return;
+        }
+        highest = Math.max(highest, it.name.instance());
+        machine.start(it.name.instance(), it.input, it, now);
+    }
+
+    /** The asker is gone. */
+    void forget(Consumer<Reply> asker) {
+        undecided.values().forEach(it -> it.askers.remove(asker));
+    }
+
+    void receive(int from, Frame.Messages messages) {
+        if (isAdmitted()) {
+            highest = Math.max(highest, messages.batch().highest());
+            machine(messages.group()).receive(from, messages.batch(), now);
+        }
+    }
+
+    void pause(long nanos) {
+        if (isAdmitted()) {
+            IntStream.range(0, config.groups()).forEach(group -> machine(group).pause(nanos, now));
+        }
+    }
+
+    /** Lets timers run out; whether something is to leave. */
+    boolean tick() {
+        boolean gathered = false;
+        for (MemberMachine<P> machine : active) {
+            if (machine.nextTick() <= now) {
+                machine.tick(now);
+            }
+            gathered |= machine.gathered() > 0;
+        }
+        if (probe != null) {
+            probe.flush(
+                    machines.values().stream().mapToLong(MemberMachine::posted).sum(), context.counts());
+        }
+        return gathered;
+    }
+
+    /** Lets out what is to leave; gives the time of the next timer. */
+    long flush() {
+        long next = Long.MAX_VALUE;
+        int counted = 0;
+        for (Iterator<MemberMachine<P>> all = active.iterator(); all.hasNext(); ) {
+            MemberMachine<P> machine = all.next();
+            if (machine.gathered() > 0) {
+                machine.flush();
+            }
+            next = Math.min(next, machine.nextTick());
+            counted += machine.live();
+            if (machine.live() == 0 && machine.nextTick() == Long.MAX_VALUE) {
+                all.remove();
+            }
+        }
+        live = counted;
+        return next;
+    }
+
+    /** The results that are kept. */
+    List<Decision<Object>> results() {
+        List<Decision<Object>> all = new ArrayList<>();
+        machines.forEach((group, machine) -> machine.results().forEach((instance, value) -> {
+            if (!undecided.containsKey(new Name(group, instance))) {
+                all.add(new Decision<>(group, instance, value));
+            }
+        }));
+        return all;
+    }
+
+    long highest() {
+        return highest;
+    }
+
+    int live() {
+        return live;
+    }
+
+    int undecided() {
+        return undecided.size();
+    }
+
+    /** An undecided instance: its round, counted from 0, and who was heard of in that. */
+    record Waiting(long instance, long nanos, int round, PidSet heard) {}
+
+    Optional<Waiting> oldest() {
+        return undecided.values().stream()
+                .findFirst()
+                .filter(it -> isAdmitted())
+                .flatMap(it -> machines.get(it.name.group())
+                        .machine(it.name.instance())
+                        .map(machine ->
+                                new Waiting(it.name.instance(), now - it.since, machine.round(), machine.heard())));
+    }
+
+    /** An instance of which nobody has been told the end. */
+    private final class Undecided implements Instance<P> {
+        final Name name;
+        final Object input;
+        final long since = now;
+        final List<Consumer<Reply>> askers = new ArrayList<>(1);
+
+        Undecided(Name name, Object input) {
+            this.name = name;
+            this.input = input;
+        }
+
+        void ask(Consumer<Reply> asker) {
+            if (asker != null && !askers.contains(asker)) {
+                askers.add(asker);
+            }
+        }
+
+        private void reply(Reply.Kind kind, int number, Object value) {
+            undecided.remove(name);
+            Reply reply = new Reply(name.group(), name.instance(), kind, number, value);
+            told.accept(reply, now - since);
+            askers.forEach(asker -> asker.accept(reply));
+        }
+
+        @Override
+        public void output(int process, int round, Object value) {
+            reply(Reply.Kind.OUTPUT, round, value);
+        }
+
+        @Override
+        public void learned(int process, int from, Object value) {
+            reply(Reply.Kind.LEARNED, from, value);
+        }
+
+        @Override
+        public void failed(int process, ProcessFailure failure) {
+            reply(Reply.Kind.FAILED, 0, failure.getMessage());
+        }
+
+        @Override
+        public void failedLater(int process, ProcessFailure failure) {
+            told.accept(new Reply(name.group(), name.instance(), Reply.Kind.FAILED, 0, failure.getMessage()), 0);
+        }
+
+        @Override
+        public void absent(int process) {
+            reply(Reply.Kind.ABSENT, 0, null);
+        }
+
+        @Override
+        public RunObserver<? super P> observer() {
+            return probe == null ? null : probe.observer(name.instance());
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package dev.earshot.runtime.node;
+
+import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Supplier;
+
+/**
+ * One process of a group whose others run elsewhere. What it has promised survives a crash: it goes on where its journal ends.
+ * Thread-safe. Its stages are completed on its own thread, which must not be blocked.
+ *
+ * <p>Those who use the group number its instances, from 1 and roughly in order. Each process takes part in an instance once, with the
+ * first input that it is given for it.
+ *
+ * @param <I> the inputs of the algorithm
+ * @param <O> its results
+ */
+public final class Member<I, O> implements AutoCloseable {
+    private final Node<?> node;
+
+    Member(Node<?> node) {
+        this.node = node;
+    }
+
+    /** A member for this algorithm, to be {@linkplain MemberBuilder#join started}. */
+    public static <I, O, P extends RoundProcess<I, O>> MemberBuilder<I, O, P> of(Supplier<P> algorithm) {
+        return new MemberBuilder<>(Protocol.of(algorithm));
+    }
+
+    /** The same for an algorithm whose types are not known to the compiler. */
+    public static <P extends RoundProcess<?, ?>> MemberBuilder<Object, Object, P> ofAny(Protocol<P> protocol) {
+        return new MemberBuilder<>(protocol);
+    }
+
+    /**
+     * Gives this process its input for the instance, unless it has one. It is safe to propose again, as after a restart.
+     *
+     * @return its result, once that is in the journal. It fails with a {@link RejectedExecutionException} if too many instances are
+     *     undecided, a {@link NoResultException}, a {@link ProcessFailure}, or a {@link CancellationException} if the member stops.
+     * @throws IllegalArgumentException if the number is below 1, or the input cannot be sent
+     */
+    public CompletionStage<O> propose(long instance, I input) {
+        return propose(0, instance, input);
+    }
+
+    /** The same in one of several groups, counted from 0. */
+    @SuppressWarnings("unchecked")
+    public CompletionStage<O> propose(int group, long instance, I input) {
+        return (CompletionStage<O>) node.propose(group, instance, input);
+    }
+
+    /**
+     * Its results. A subscriber first gets those that are remembered, also from before a restart, and then each new one. They are not in the
+     * order of their numbers, and instances in which it took no part are missing. A subscriber that falls too far behind gets an error.
+     */
+    @SuppressWarnings("unchecked")
+    public Flow.Publisher<Decision<O>> decisions() {
+        return subscriber -> node.subscribe((Flow.Subscriber<Object>) subscriber);
+    }
+
+    /** How it is. */
+    public CompletionStage<MemberStatus> status() {
+        return node.ask(node::status);
+    }
+
+    /** Lets it handle no message and no timer for so long, as an experiment does. */
+    public void pause(Duration length) {
+        node.pause(length);
+    }
+
+    /** Complete when it has stopped; with the reason if it did so by itself, as for a full disk. */
+    public CompletionStage<Void> stopped() {
+        return node.stopped().minimalCompletionStage();
+    }
+
+    /** Leaves the cluster and releases its ports and its journal. It waits for that, unless it is called on the thread of the member. */
+    @Override
+    public void close() {
+        node.close();
+    }
+}

@@ -1,0 +1,43 @@
+package dev.earshot.runtime.node;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What a member tells its operator. Thread-safe. */
+final class Notices {
+    static final Logger LOG = LoggerFactory.getLogger(Notices.class.getPackageName());
+
+    private static final int MOST_A_MINUTE = 20;
+    private static final int LONGEST = 600;
+
+    private final int self;
+    private final Consumer<String> reader;
+    private final Set<String> recent = new HashSet<>();
+    private long since = System.nanoTime();
+
+    Notices(int self, Consumer<String> reader) {
+        this.self = self;
+        this.reader = reader;
+    }
+
+    /** Tells a sentence whose subject is the process. */
+    synchronized void say(String what) {
+        reader.accept("p" + self + " " + what);
+    }
+
+    /** The same for what others can cause and word: it is rare, short, and one line. */
+    synchronized void complain(String what) {
+        if (System.nanoTime() - since > TimeUnit.MINUTES.toNanos(1)) {
+            since = System.nanoTime();
+            recent.clear();
+        }
+        String line = what.substring(0, Math.min(LONGEST, what.length()));
+        if (recent.size() < MOST_A_MINUTE && recent.add(line)) {
+            say(line.replaceAll("\\p{Cntrl}", "?"));
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.earshot.runtime.wire;
+
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.tls.Tls;
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
+
+/**
+ * A connection between a client and a member. One thread reads. Any thread sends and never waits: what does not fit into the buffer is
+ * dropped, and the client asks again.
+ */
+public final class Connection implements AutoCloseable {
+    /** Who is silent for so long counts as gone; clients ask for the status much more often. */
+    public static final Duration SILENCE = Duration.ofSeconds(5);
+
+    private static final int BUFFER = 1 << 20;
+
+    private final Socket plain;
+    private final DataInputStream in;
+    private final OutputStream out;
+    private final ByteWriter pending = new ByteWriter();
+    private ByteReader current = new ByteReader(new byte[0]);
+
+    private Connection(Socket plain, Socket socket) throws IOException {
+        this.plain = plain;
+        this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
+        this.out = socket.getOutputStream();
+        Daemons.start("earshot-writer", this::write);
+    }
+
+    /** Over a socket that a member has accepted, if one of the holders is at its other end. */
+    static Connection accepted(Socket plain, Optional<Tls> tls, List<String> holders) throws IOException {
+        return over(false, null, plain, tls, holders);
+    }
+
+    private static Connection over(
+            boolean connecting, String host, Socket plain, Optional<Tls> tls, List<String> holders) throws IOException {
+        plain.setTcpNoDelay(true);
+        plain.setSoTimeout((int) SILENCE.toMillis());
+        return new Connection(plain, tls.isPresent() ? tls.get().secure(connecting, host, plain, holders) : plain);
+    }
+
+    /**
+     * To a member, which is to greet like this.
+     *
+     * @throws IOException if it does not answer
+     * @throws RefusedException if its host is unknown, or if what answers is not that member of that group
+     */
+    public static Connection to(int process, Endpoint where, Optional<Tls> tls, String greeting) throws IOException {
+        Socket plain = new Socket();
+        Connection connection = null;
+        try {
+            plain.connect(new InetSocketAddress(where.host(), where.clientPort()), (int) SILENCE.toMillis());
+            connection = over(true, where.host(), plain, tls, List.of("p" + process));
+            Wire.checkGreeting(greeting, connection.read());
+            return connection;
+        } catch (IOException | MalformedException e) {
+            plain.close();
+            if (connection != null) {
+                connection.close();
+            }
+            String who = "p" + process + " at " + where.host() + ":" + where.clientPort();
+            if (e instanceof UnknownHostException) {
+                throw new RefusedException("the host of " + who + " is unknown; correct its name, or give its address");
+            }
+            if (e instanceof MalformedException
+                    || e instanceof SSLException && !(e.getCause() instanceof IOException)) {
+                throw new RefusedException(who + " does not fit: " + e.getMessage()
+                        + "; all of a group need the same file, classes, authority and Earshot");
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * Gives one or more whole messages that have not been read; waits if there are none.
+     *
+     * @throws MalformedException if that is too long
+     */
+    public ByteReader read() throws IOException {
+        if (current.remaining() > 0) {
+            return current;
+        }
+        int length = in.readInt();
+        if (length < 0 || length > 2 * BUFFER) {
+            throw new MalformedException("it does not speak Earshot's wire");
+        }
+        byte[] bytes = new byte[length];
+        in.readFully(bytes);
+        current = new ByteReader(bytes);
+        return current;
+    }
+
+    /** Adds to what is to be sent. */
+    public synchronized void send(Consumer<ByteWriter> message) {
+        if (pending.size() < BUFFER) {
+            message.accept(pending);
+        }
+    }
+
+    /** Has it sent soon. */
+    public synchronized void flush() {
+        if (pending.size() > 0) {
+            notifyAll();
+        }
+    }
+
+    private synchronized byte[] next() throws InterruptedException {
+        while (pending.size() == 0 && !plain.isClosed()) {
+            wait();
+        }
+        return pending.take();
+    }
+
+    private void write() {
+        try {
+            for (byte[] bytes = next(); bytes.length > 0; bytes = next()) {
+                out.write(ByteBuffer.allocate(Integer.BYTES + bytes.length)
+                        .putInt(bytes.length)
+                        .put(bytes)
+                        .array());
+            }
+        } catch (IOException | InterruptedException e) {
+            close();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        drop(plain);
+        notifyAll();
+    }
+
+    /** Closes a socket of which nothing more is wanted. */
+    public static void drop(Closeable socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // it is gone either way
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package dev.earshot.runtime.wire;
+
+import dev.earshot.runtime.core.RefusedException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.stream.Stream;
+
+/**
+ * Where a member is.
+ *
+ * @param host the name or address under which others reach it
+ * @param bind the address on which it listens
+ * @param port for the other members
+ * @param clientPort for clients
+ * @param metricsPort for Prometheus; 0 for none
+ */
+public record Endpoint(String host, String bind, int port, int clientPort, int metricsPort) {
+    /** Whether both addresses are loopback ones by their spelling; what a name resolves to may change. */
+    public boolean isLoopback() {
+        return Stream.of(host, bind).allMatch(it -> it.matches("localhost|::1|127(\\.\\d{1,3}){3}"));
+    }
+
+    /** Says that a port of it cannot be listened on. */
+    public RefusedException unbound(int which, Throwable why) {
+        return new RefusedException("cannot listen on " + bind + ":" + which + ": " + why.getMessage()
+                + "; see that this is an address of this machine, and that nothing runs on that port");
+    }
+
+    /**
+     * Listens on a port of it.
+     *
+     * @throws RefusedException if that is not possible
+     */
+    public ServerSocket listen(int which) {
+        try {
+            return new ServerSocket(which, 128, InetAddress.getByName(bind));
+        } catch (IOException e) {
+            throw unbound(which, e);
+        }
+    }
+}

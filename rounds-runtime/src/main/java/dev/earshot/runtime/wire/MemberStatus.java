@@ -1,0 +1,42 @@
+package dev.earshot.runtime.wire;
+
+import java.util.List;
+
+/**
+ * How a member is. Counts are since its start.
+ *
+ * @param admitted whether it may take part; a new one waits until all others have accepted it
+ * @param floor it takes no part in instances up to this one
+ * @param highest the highest instance that it has heard of
+ * @param undecided instances without a result here
+ * @param live instances that take up memory
+ * @param round that of the oldest undecided instance, counted from 0; -1 if there is none
+ * @param journalBytes what a recovery would read; -1 without a journal
+ * @param refused certificates and frames that were not the sender's, and frames that were malformed
+ * @param dropped frames and messages that found no room or no connection
+ * @param peers what it knows of p0, p1, …
+ */
+public record MemberStatus(
+        boolean admitted,
+        long floor,
+        long highest,
+        int undecided,
+        int live,
+        int round,
+        long journalBytes,
+        long refused,
+        long dropped,
+        List<Peer> peers) {
+    /**
+     * What a member knows of one.
+     *
+     * @param silentMillis since it last heard from it; -1 if the two have not accepted each other
+     * @param hint what the cluster believes of it
+     */
+    public record Peer(long silentMillis, String hint) {}
+
+    /** Whether it takes part, and has met all others. */
+    public boolean isReady() {
+        return admitted && peers.stream().allMatch(peer -> peer.silentMillis() >= 0);
+    }
+}

@@ -1,0 +1,28 @@
+package dev.earshot.runtime.wire;
+
+/**
+ * What a member answers to a proposal.
+ *
+ * @param number the round of an output, or the process from which a result was learned; otherwise 0
+ * @param value the result, or the text of a failure; otherwise null
+ */
+public record Reply(int group, long instance, Kind kind, int number, Object value) {
+    /** What became of the instance there. */
+    public enum Kind {
+        /** It put out a result. */
+        OUTPUT,
+        /** It was told the result; by itself, if it remembers it from before the proposal. */
+        LEARNED,
+        /** The code of a round threw. */
+        FAILED,
+        /** It takes no part and knows no result. */
+        ABSENT,
+        /** It has too many instances, and may be asked again. */
+        BUSY
+    }
+
+    /** Whether the value is a result. */
+    public boolean isResult() {
+        return kind == Kind.OUTPUT || kind == Kind.LEARNED;
+    }
+}

@@ -1,0 +1,273 @@
+package dev.earshot.runtime.wire;
+
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.Codec;
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.codec.MessageCodec;
+import dev.earshot.runtime.member.Batch;
+import dev.earshot.runtime.member.BatchCodec;
+import dev.earshot.specs.lockstep.CodeIdentity;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StateFields;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+
+/**
+ * The binary form of all that goes between machines. What bytes mean follows from declared types: no class is named in them. Whatever
+ * reads throws {@link MalformedException} and nothing else. One thread at a time writes messages of rounds; all else is thread-safe.
+ */
+public final class Wire {
+    /** The first byte of every frame and greeting; it changes when what follows does. */
+    public static final int VERSION = 1;
+    /** Instances are numbered from 1 to this. */
+    public static final long LAST_INSTANCE = 1L << 62;
+    /** No input takes more bytes. */
+    public static final int LARGEST_INPUT = 1 << 14;
+
+    private static final int HELLO = 0;
+    private static final int MESSAGES = 1;
+    private static final int INPUT = 2;
+    private static final int STATUS = 3;
+    private static final int REPLY = 4;
+
+    private static final Reply.Kind[] KINDS = Reply.Kind.values();
+    private static final Codec<String> TEXT = Codec.of(String.class);
+    private static final Codec<Frame.Hello> HELLOS = Codec.of(Frame.Hello.class);
+    private static final Codec<MemberStatus> STATUSES = Codec.of(MemberStatus.class);
+
+    private final int n;
+    private final int groups;
+    private final boolean delays;
+    private final String identity;
+    private final BatchCodec batches;
+    private final Codec<Object> inputs;
+    private final Codec<Object> outputs;
+
+    /**
+     * For so many groups of the same n members.
+     *
+     * @param values what the type parameter of the algorithm stands for
+     * @param delays whether messages say how long they are to take, as in experiments
+     * @throws dev.earshot.specs.ProtocolException if inputs, messages or results cannot be written as bytes
+     */
+    public Wire(String name, int n, int groups, Protocol<?> protocol, Class<?> values, boolean delays) {
+        this.n = n;
+        this.groups = groups;
+        this.delays = delays;
+        this.batches = new BatchCodec(MessageCodec.of(protocol, values));
+        this.inputs = Codec.ofInputs(protocol, values);
+        this.outputs = Codec.ofOutputs(protocol, values);
+        String generic = protocol.type().getTypeParameters().length == 0
+                ? ""
+                : "<" + values.getSimpleName() + (values.getClassLoader() == null ? "" : " " + fingerprint(values))
+                        + ">";
+        this.identity = "'" + name + "' (n=" + n + (groups > 1 ? ", groups=" + groups : "") + ", " + protocol.name()
+                + generic + (protocol.parameters().isEmpty() ? "" : " " + new TreeMap<>(protocol.parameters()))
+                + ", fingerprint " + fingerprint(protocol.type()) + ")";
+    }
+
+    private static String fingerprint(Class<?> type) {
+        return CodeIdentity.of(type).substring(0, 16);
+    }
+
+    /** What all members and clients must have in common, as a text. */
+    public String identity() {
+        return identity;
+    }
+
+    /** Begins a frame; parts follow. */
+    public static void writeHeader(int from, Token token, ByteWriter out) {
+        out.writeByte(VERSION);
+        out.writeNumber(from);
+        out.writeNumber(token.high());
+        out.writeNumber(token.low());
+    }
+
+    /** Writes a part of a frame, or a proposal of a client. */
+    public void write(Frame.Part part, ByteWriter out) {
+        if (part instanceof Frame.Messages messages) {
+            out.writeByte(MESSAGES);
+            out.writeNumber(messages.group());
+            out.writeBytes(batches.write(messages.batch()));
+            if (delays) {
+                BatchCodec.writeDelays(messages.batch(), out);
+            }
+        } else if (part instanceof Frame.Input input) {
+            out.writeByte(INPUT);
+            out.writeNumber(input.process());
+            out.writeNumber(input.group());
+            out.writeNumber(input.instance());
+            inputs.write(input.value(), out);
+        } else {
+            out.writeByte(HELLO);
+            HELLOS.write((Frame.Hello) part, out);
+        }
+    }
+
+    /**
+     * Reads a frame.
+     *
+     * @param proved whether a token is that of a process; without one, only a hello is read
+     */
+    public Frame read(byte[] bytes, BiPredicate<Integer, Token> proved) {
+        ByteReader in = new ByteReader(bytes);
+        checkVersion(in);
+        int from = (int) in.readNumber(0, n - 1);
+        Token token = new Token(in.readNumber(), in.readNumber());
+        List<Frame.Part> parts = new ArrayList<>();
+        while (in.remaining() > 0) {
+            int kind = in.readChoice(INPUT);
+            if (kind == HELLO) {
+                return new Frame(from, token, List.of(HELLOS.read(in)));
+            }
+            if (!proved.test(from, token)) {
+                throw new MalformedException("it claims to be from p" + from + ", without the token of p" + from
+                        + "; that is usual just after a start");
+            }
+            parts.add(kind == INPUT ? readInput(in) : readMessages(in));
+        }
+        return new Frame(from, token, parts);
+    }
+
+    private static void checkVersion(ByteReader in) {
+        int version = in.readByte();
+        if (version != VERSION) {
+            throw new MalformedException(
+                    "it has version " + version + " of the wire, and this Earshot has version " + VERSION);
+        }
+    }
+
+    private Frame.Messages readMessages(ByteReader in) {
+        int group = (int) in.readNumber(0, groups - 1);
+        Batch batch = batches.read(in.readBytes());
+        if (batch.highest() > LAST_INSTANCE) {
+            throw new MalformedException("it has an instance above " + LAST_INSTANCE);
+        }
+        if (delays) {
+            BatchCodec.readDelays(batch, in);
+        }
+        return new Frame.Messages(group, batch);
+    }
+
+    private Frame.Input readInput(ByteReader in) {
+        int process = (int) in.readNumber(0, n - 1);
+        int group = (int) in.readNumber(0, groups - 1);
+        long instance = in.readNumber(1, LAST_INSTANCE);
+        int before = in.remaining();
+        Object value = inputs.read(in);
+        if (before - in.remaining() > LARGEST_INPUT) {
+            throw new MalformedException("an input has more than " + LARGEST_INPUT + " bytes");
+        }
+        return new Frame.Input(process, group, instance, value);
+    }
+
+    /**
+     * The input, which others can read.
+     *
+     * @throws IllegalArgumentException if they cannot
+     */
+    public Frame.Input input(int process, int group, long instance, Object value) {
+        if (group < 0 || group >= groups || instance < 1 || instance > LAST_INSTANCE) {
+            throw new IllegalArgumentException("instance " + instance + " of group " + group
+                    + "; groups are numbered from 0 to " + (groups - 1) + ", and instances from 1 to 2^62");
+        }
+        byte[] bytes;
+        try {
+            bytes = inputs.bytes(value);
+            inputs.read(new ByteReader(bytes));
+        } catch (RuntimeException e) {
+            throw new IllegalArgumentException(
+                    StateFields.show(value) + " is no input of " + identity + ": " + e.getMessage()
+                            + "; values(…) names the type of the values",
+                    e);
+        }
+        if (bytes.length > LARGEST_INPUT) {
+            throw new IllegalArgumentException("an input of " + bytes.length + " bytes, and " + LARGEST_INPUT
+                    + " fit; propose its hash or its key");
+        }
+        return new Frame.Input(process, group, instance, value);
+    }
+
+    /** What a member says first to a client. */
+    static void writeGreeting(String greeting, ByteWriter out) {
+        out.writeByte(VERSION);
+        TEXT.write(greeting, out);
+    }
+
+    /** A process and what it runs, as a text. */
+    public String owner(int process) {
+        return "p" + process + " of " + identity;
+    }
+
+    static void checkGreeting(String expected, ByteReader in) {
+        checkVersion(in);
+        String found = TEXT.read(in);
+        if (!found.equals(expected)) {
+            throw new MalformedException("it is " + found + ", and " + expected + " is expected");
+        }
+    }
+
+    /** A client asks for the status. */
+    public static void writeQuestion(ByteWriter out) {
+        out.writeByte(STATUS);
+    }
+
+    /** Reads what a client has sent. */
+    public void readRequests(ByteReader in, Consumer<Frame.Input> proposals, Runnable question) {
+        while (in.remaining() > 0) {
+            switch (in.readByte()) {
+                case INPUT -> proposals.accept(readInput(in));
+                case STATUS -> question.run();
+                default -> throw new MalformedException("it is no request");
+            }
+        }
+    }
+
+    /** Writes a status for a client. */
+    public static void write(MemberStatus status, ByteWriter out) {
+        out.writeByte(STATUS);
+        STATUSES.write(status, out);
+    }
+
+    /** Writes a reply for a client. */
+    public void write(Reply reply, ByteWriter out) {
+        out.writeByte(REPLY);
+        out.writeNumber(reply.group());
+        out.writeNumber(reply.instance());
+        out.writeByte(reply.kind().ordinal());
+        out.writeNumber(reply.number());
+        if (reply.isResult()) {
+            outputs.write(reply.value(), out);
+        } else if (reply.kind() == Reply.Kind.FAILED) {
+            TEXT.write((String) reply.value(), out);
+        }
+    }
+
+    /** Reads what a member has sent to a client. */
+    public void readAnswers(ByteReader in, Consumer<Reply> replies, Consumer<MemberStatus> statuses) {
+        while (in.remaining() > 0) {
+            switch (in.readByte()) {
+                case REPLY -> replies.accept(readReply(in));
+                case STATUS -> statuses.accept(STATUSES.read(in));
+                default -> throw new MalformedException("it is no answer");
+            }
+        }
+    }
+
+    private Reply readReply(ByteReader in) {
+        int group = (int) in.readNumber(0, groups - 1);
+        long instance = in.readNumber();
+        Reply.Kind kind = KINDS[in.readChoice(KINDS.length - 1)];
+        int number = (int) in.readNumber(0, kind == Reply.Kind.LEARNED ? n - 1 : Integer.MAX_VALUE);
+        Object value = switch (kind) {
+            case OUTPUT, LEARNED -> outputs.read(in);
+            case FAILED -> TEXT.read(in);
+            case ABSENT, BUSY -> null;
+        };
+        return new Reply(group, instance, kind, number, value);
+    }
+}

@@ -1,0 +1,407 @@
+package dev.earshot.runtime.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Behaviors;
+import com.typesafe.config.ConfigFactory;
+import dev.earshot.runtime.akka.cluster.ClusterCarrier;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.akka.cluster.Loopback;
+import dev.earshot.runtime.client.Client;
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.journal.FileDisk;
+import dev.earshot.runtime.journal.MemoryDisk;
+import dev.earshot.runtime.metrics.Meters;
+import dev.earshot.runtime.wire.Carrier;
+import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.runtime.wire.Token;
+import dev.earshot.runtime.wire.Wire;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyLastVoting;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Flow;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members that share nothing but a network of bytes. */
+@Timeout(120)
+class MemberTest {
+    @TempDir
+    Path folder;
+
+    private GroupConfig group;
+    private final Map<Integer, Member<String, String>> members = new TreeMap<>();
+    private final Map<Integer, Consumer<byte[]>> ears = new ConcurrentHashMap<>();
+    private final AtomicLong frames = new AtomicLong();
+    private final List<String> notices = new CopyOnWriteArrayList<>();
+
+    private void file(String more) throws IOException {
+        group = GroupConfig.read(
+                Loopback.write(folder, 3, "policy.timeout = \"backoff(20ms, factor 2, cap 500ms)\"\n" + more));
+    }
+
+    private MemberBuilder<String, String, ToyLastVoting<String>> onCluster() {
+        return Member.of(ToyLastVoting<String>::new).values(String.class).notices(notices::add);
+    }
+
+    private MemberBuilder<String, String, ToyLastVoting<String>> builder(int p) {
+        return onCluster().carrier(new Carrier() {
+            @Override
+            public void open(Consumer<byte[]> arrived, Consumer<RuntimeException> failed) {
+                ears.put(p, arrived);
+            }
+
+            @Override
+            public void send(int to, byte[] frame) {
+                frames.incrementAndGet();
+                ears.getOrDefault(to, lost -> {}).accept(frame);
+            }
+
+            @Override
+            public void close() {
+                ears.remove(p);
+            }
+        });
+    }
+
+    private void start(int... processes) {
+        for (int p : processes) {
+            start(p, builder(p));
+        }
+    }
+
+    private void start(int p, MemberBuilder<String, String, ?> builder) {
+        members.put(p, builder.join(group, "p" + p));
+    }
+
+    private void stop(int p) {
+        members.remove(p).close();
+    }
+
+    @AfterEach
+    void stopAll() {
+        List.copyOf(members.keySet()).forEach(this::stop);
+    }
+
+    private static <T> T get(CompletionStage<T> stage) {
+        try {
+            return stage.toCompletableFuture().get();
+        } catch (ExecutionException e) {
+            throw (RuntimeException) e.getCause();
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    private MemberStatus until(int p, Predicate<MemberStatus> condition) {
+        return Stream.generate(() -> {
+                    java.util.concurrent.locks.LockSupport.parkNanos(2_000_000);
+                    return get(members.get(p).status());
+                })
+                .filter(condition)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** All that are up propose, and agree. */
+    private String decide(long instance, String value) {
+        List<String> results =
+                members.keySet().stream()
+                        .map(p -> members.get(p).propose(instance, value + " of p" + p))
+                        .toList()
+                        .stream()
+                        .map(MemberTest::get)
+                        .distinct()
+                        .toList();
+        assertThat(results).hasSize(1);
+        return results.get(0);
+    }
+
+    private BlockingQueue<Decision<String>> follow(int p) {
+        BlockingQueue<Decision<String>> all = new LinkedBlockingQueue<>();
+        members.get(p).decisions().subscribe(new Flow.Subscriber<>() {
+            @Override
+            public void onSubscribe(Flow.Subscription subscription) {
+                subscription.request(Long.MAX_VALUE);
+            }
+
+            @Override
+            public void onNext(Decision<String> decision) {
+                all.add(decision);
+            }
+
+            @Override
+            public void onError(Throwable thrown) {}
+
+            @Override
+            public void onComplete() {}
+        });
+        return all;
+    }
+
+    @Test
+    void decisions_are_given_out_again_after_a_restart_and_unused_numbers_stay_free() throws Exception {
+        file("");
+        start(0, 1, 2);
+        String decided = decide(3, "first");
+        stopAll();
+
+        start(1);
+        assertThat(follow(1).take()).isEqualTo(new Decision<>(0, 3, decided));
+        start(2);
+
+        assertThat(decide(3, "second")).isEqualTo(decided);
+        assertThat(decide(2, "second")).startsWith("second");
+    }
+
+    @Test
+    void an_undecided_instance_goes_on_after_a_restart_and_others_join_it() throws Exception {
+        file("");
+        start(0, 1, 2);
+        decide(1, "first");
+        stop(0);
+        stop(2);
+        CompletionStage<String> cut = members.get(1).propose(2, "kept");
+        until(1, it -> it.round() > 1);
+        stop(1);
+        assertThat(cut).isCancelled();
+
+        start(1);
+        start(2, builder(2).joining(instance -> "later"));
+
+        assertThat(get(members.get(1).propose(2, "another"))).isEqualTo("kept");
+    }
+
+    @Test
+    void who_has_lost_its_journal_takes_no_part_where_it_may_have_voted() throws Exception {
+        file("");
+        start(0, 1, 2);
+        decide(1, "all");
+        stop(2);
+        String decided = decide(2, "first");
+        stopAll();
+        Files.delete(folder.resolve("journal/p0/journal"));
+
+        start(0, 2);
+        CompletionStage<String> forgetful = members.get(0).propose(2, "second");
+        CompletionStage<String> ignorant = members.get(2).propose(2, "second");
+        until(2, it -> it.round() > 8 || it.undecided() == 0);
+        start(1);
+
+        assertThat(get(ignorant)).isEqualTo(decided);
+        assertThatThrownBy(() -> get(forgetful)).isInstanceOf(NoResultException.class);
+        assertThat(decide(3, "third")).startsWith("third");
+        assertThat(notices)
+                .contains(
+                        "p0 is admitted as a new process: it takes no part in instances up to 2, in which it may have voted");
+    }
+
+    @Test
+    void who_comes_when_all_others_have_forgotten_gives_the_instance_up() throws Exception {
+        file("results = 64");
+        start(0, 1, 2);
+        decide(1, "all");
+        stop(2);
+        decide(2, "old");
+        IntStream.of(0, 1).forEach(p -> until(p, it -> it.live() == 0));
+        decide(2 + 64, "new");
+        IntStream.of(0, 1).forEach(p -> until(p, it -> it.live() == 0));
+
+        start(2);
+
+        assertThatThrownBy(() -> get(members.get(2).propose(2, "late"))).isInstanceOf(NoResultException.class);
+        assertThat(get(members.get(2).propose(2 + 64, "late"))).startsWith("new");
+    }
+
+    @Test
+    void a_disk_that_fails_at_any_write_stops_the_member_and_loses_nothing_that_was_told() throws Exception {
+        file("");
+        start(1, 2);
+        MemoryDisk disk = new MemoryDisk();
+        start(0, builder(0).disk(disk));
+        long instance = 1;
+        Map<Long, String> told = new TreeMap<>(Map.of(instance, decide(instance, "first")));
+        for (int write = 0; write < 12; write++) {
+            boolean durable = write % 2 == 0;
+            stop(0);
+            disk.fail(1 + write / 2, () -> durable);
+            start(0, builder(0).disk(disk));
+            try {
+                while (true) {
+                    told.put(++instance, decide(instance, "first"));
+                }
+            } catch (CancellationException e) {
+                assertThatThrownBy(() -> get(members.get(0).stopped()))
+                        .hasMessageStartingWith("the journal in memory cannot be written: the power failed;");
+            }
+            start(0, builder(0).disk(disk));
+            told.put(instance, decide(instance, "second"));
+        }
+        stopAll();
+
+        start(0, builder(0).disk(disk));
+
+        told.forEach((number, value) ->
+                assertThat(get(members.get(0).propose(number, "third"))).isEqualTo(value));
+    }
+
+    @Test
+    void ten_thousand_groups_share_frames_and_leave_nothing_live() throws Exception {
+        file("groups = 10000\nmost-instances = 10000\npolicy.timeout = 10s");
+        start(0, 1, 2);
+        members.keySet().forEach(p -> until(p, MemberStatus::isReady));
+        List<CompletionStage<String>> results = new ArrayList<>();
+        for (int g = 0; g < 10_000; g++) {
+            for (Member<String, String> member : members.values()) {
+                results.add(member.propose(g, 1, "g" + g));
+            }
+        }
+
+        IntStream.range(0, results.size())
+                .forEach(i -> assertThat(get(results.get(i))).isEqualTo("g" + i / 3));
+        members.keySet().forEach(p -> until(p, it -> it.live() == 0));
+        assertThat(frames.get()).as("frames for 80,000 messages of rounds").isLessThan(80_000);
+        stopAll();
+        start(0);
+        assertThat(get(members.get(0).propose(9_999, 1, "other"))).isEqualTo("g9999");
+    }
+
+    @Test
+    void large_values_are_spread_over_frames_and_too_large_ones_refused() throws Exception {
+        file("journal = none");
+        start(0, 1);
+        String large = "0".repeat(16_000);
+        List<CompletionStage<String>> results = new ArrayList<>();
+        LongStream.rangeClosed(1, 60)
+                .forEach(i -> members.values().forEach(member -> results.add(member.propose(i, large))));
+        start(2);
+
+        assertThat(results).allMatch(it -> get(it).equals(large));
+        assertThatThrownBy(() -> members.get(0).propose(99, large + large)).hasMessageContaining("and 16384 fit");
+    }
+
+    @Test
+    void what_floods_a_member_is_dropped_and_counted() throws Exception {
+        file("most-instances = 2");
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        start(0, builder(0).meters(Meters.in(registry)));
+        CompletionStage<String> first = members.get(0).propose(1, "a");
+        members.get(0).propose(2, "a");
+        assertThatThrownBy(() -> get(members.get(0).propose(3, "a"))).isInstanceOf(RejectedExecutionException.class);
+        // on the thread of the member, so that it reads none of them meanwhile
+        CompletionStage<Void> flooded = first.thenRun(
+                () -> IntStream.range(0, 1000).forEach(i -> ears.get(0).accept(new byte[100_000])));
+        start(1, builder(1).joining(instance -> "b"));
+        start(2, builder(2).joining(instance -> "c"));
+        get(flooded);
+
+        assertThat(decide(4, "after")).isNotNull();
+        assertThat(registry.get("earshot.dropped").functionCounter().count()).isGreaterThan(900);
+        assertThat(registry.get("earshot.refused").functionCounter().count()).isGreaterThan(80);
+        assertThat(registry.get("earshot.rounds")
+                        .tag("cause", "enough")
+                        .functionCounter()
+                        .count())
+                .isPositive();
+        assertThat(registry.get("earshot.decision").timer().count()).isBetween(2L, 3L);
+    }
+
+    @Test
+    void other_code_and_the_journal_of_another_process_are_refused() throws Exception {
+        file("");
+        start(0);
+        assertThatThrownBy(() -> start(1, builder(1).values(Long.class)))
+                .hasMessageContainingAll("ToyLastVoting<String>, fingerprint", "ToyLastVoting<Long>, fingerprint");
+        assertThat(folder.resolve("journal")).doesNotExist();
+        start(1, 2);
+        decide(1, "a");
+        stopAll();
+
+        assertThatThrownBy(() -> start(1, builder(1).disk(new FileDisk(folder.resolve("journal/p0")))))
+                .hasMessageContainingAll("is that of p0 of 'local'", "and this is p1 of 'local'");
+        assertThatThrownBy(() -> start(1, builder(1).firstStart(true))).hasMessageStartingWith("p1 has run before");
+    }
+
+    @Test
+    void a_client_proposes_through_one_member() throws Exception {
+        file("");
+        start(0, 1, 2);
+        members.keySet().forEach(p -> until(p, MemberStatus::isReady));
+        try (Client client = Client.connect(
+                group,
+                Protocol.of(ToyLastVoting<String>::new),
+                new Client.Settings(String.class, PidSet.of(Pid.of(2)), 0, Duration.ZERO, false))) {
+            String told = (String) get(client.propose(client.next(), List.of("a", "b", "c")))
+                    .of(Pid.of(2))
+                    .value()
+                    .orElseThrow();
+
+            assertThat(told).isIn("a", "b", "c").isEqualTo(decide(1, "later"));
+        }
+    }
+
+    @Test
+    void on_a_cluster_the_certificate_of_p2_does_not_speak_for_p1_and_the_rest_decide() throws Exception {
+        file("tls {}");
+        group.makeTestCertificates();
+        ClusterCarrier own = new ClusterCarrier(group, "p2", group.tls("p2", false, notice -> {}));
+        ActorSystem<Void> system = own.system(Behaviors.empty(), ConfigFactory.load());
+        AtomicInteger overheard = new AtomicInteger();
+        try (ClusterCarrier impostor = new ClusterCarrier(group, "p1", group.tls("p2", false, notice -> {}))) {
+            impostor.open(frame -> overheard.incrementAndGet(), failure -> {});
+            start(0, onCluster().firstStart(true));
+            start(2, onCluster().firstStart(true).carrier(own));
+            ByteWriter forged = new ByteWriter();
+            Wire.writeHeader(1, new Token(1, 2), forged);
+            new Wire("local", 3, 1, Protocol.of(ToyLastVoting<String>::new), String.class, false)
+                    .write(new Frame.Input(0, 0, 77, "forged"), forged);
+
+            assertThat(decide(1, "a")).startsWith("a");
+            own.send(0, forged.take());
+            MemberStatus status = until(
+                    0,
+                    it -> it.peers().get(2).hint().equals("up")
+                            && notices.stream().anyMatch(said -> said.contains("claims to be from p1")));
+
+            assertThat(status.highest()).isOne();
+            assertThat(status.refused()).isGreaterThan(1);
+            assertThat(overheard).hasValue(0);
+            assertThat(notices)
+                    .anyMatch(said -> said.endsWith("it names [earshot://local/p2] and not earshot://local/p1"));
+            stopAll();
+        } finally {
+            system.terminate();
+            get(system.getWhenTerminated());
+        }
+    }
+}

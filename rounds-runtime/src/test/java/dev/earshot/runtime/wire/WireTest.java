@@ -1,0 +1,141 @@
+package dev.earshot.runtime.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.Codec;
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.sim.Episode;
+import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyLastVoting;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+class WireTest {
+    private static final Protocol<ToyLastVoting<Rich>> PROTOCOL = Protocol.of(() -> new ToyLastVoting<Rich>());
+    private static final Token TOKEN = new Token(7, -9);
+
+    record Rich(String text, BigInteger number, PidSet set, Optional<Rich> more) implements Comparable<Rich> {
+        @Override
+        public int compareTo(Rich other) {
+            return text.compareTo(other.text);
+        }
+    }
+
+    private static final Rich VALUE = new Rich(
+            "a",
+            BigInteger.TEN.pow(25).negate(),
+            PidSet.all(3),
+            Optional.of(new Rich("", BigInteger.ZERO, PidSet.empty(), Optional.empty())));
+
+    private final Wire wire = new Wire("test", 3, 2, PROTOCOL, Rich.class, false);
+
+    private byte[] frame(List<Frame.Part> parts) {
+        ByteWriter out = new ByteWriter();
+        Wire.writeHeader(1, TOKEN, out);
+        parts.forEach(part -> wire.write(part, out));
+        return out.take();
+    }
+
+    private Frame read(byte[] bytes) {
+        return wire.read(bytes, (from, token) -> from == 1 && token.matches(TOKEN));
+    }
+
+    private List<byte[]> frames() {
+        List<byte[]> frames = new ArrayList<>();
+        Simulation<ToyLastVoting<Rich>> run = new Simulation<>(
+                PROTOCOL,
+                3,
+                RoundPolicy.timeout(Duration.ofSeconds(1)),
+                Faults.seeded(0),
+                0,
+                transport -> (to, batch) -> {
+                    frames.add(frame(List.of(new Frame.Messages(1, batch))));
+                    transport.deliver(to, batch);
+                });
+        Episode.start(run, PROTOCOL, 1, List.of(VALUE, VALUE, VALUE));
+        run.settle();
+        frames.add(frame(List.of(wire.input(0, 0, 5, VALUE))));
+        frames.add(frame(List.of(new Frame.Hello(TOKEN, "who", 1, 2, 3))));
+        return frames;
+    }
+
+    @Test
+    void a_frame_comes_back_as_it_was() {
+        assertThat(frames())
+                .hasSizeGreaterThan(8)
+                .allSatisfy(bytes -> assertThat(frame(read(bytes).parts())).isEqualTo(bytes));
+        assertThat(read(frame(List.of(wire.input(2, 1, 5, VALUE)))).parts())
+                .containsExactly(new Frame.Input(2, 1, 5, VALUE));
+    }
+
+    @Test
+    void a_million_mutated_frames_are_refused_or_have_the_token_and_the_declared_types() {
+        List<byte[]> frames = frames();
+        int refused = 0;
+        for (long seed = 0; seed < 1_000_000; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            byte[] sound = frames.get(random.nextInt(frames.size()));
+            byte[] bytes =
+                    Arrays.copyOf(sound, random.nextInt(8) > 0 ? sound.length : random.nextInt(1, 2 * sound.length));
+            for (int changes = random.nextInt(1, 4); changes > 0; changes--) {
+                bytes[random.nextInt(bytes.length)] ^=
+                        (byte) (random.nextBoolean() ? random.nextInt() : 1 << random.nextInt(8));
+            }
+            try {
+                Frame frame = read(bytes);
+                // to write casts each value to its type
+                frame(frame.parts());
+                if (!frame.token().equals(TOKEN) && !frame.parts().stream().allMatch(Frame.Hello.class::isInstance)) {
+                    throw new IllegalStateException("read without the token");
+                }
+            } catch (MalformedException e) {
+                refused++;
+            } catch (RuntimeException | Error e) {
+                throw new AssertionError("seed " + seed, e);
+            }
+        }
+        assertThat(refused).isBetween(100_000, 900_000);
+    }
+
+    @Test
+    void a_newer_version_is_named() {
+        assertThatThrownBy(() -> read(new byte[] {2, 0}))
+                .hasMessage("it has version 2 of the wire, and this Earshot has version 1");
+    }
+
+    record Shifted(int value) {
+        Shifted {
+            value++;
+        }
+    }
+
+    record Masked(int value) {
+        @Override
+        public int value() {
+            return 0;
+        }
+    }
+
+    @Test
+    void a_record_never_arrives_as_another_one() {
+        Codec<Masked> masked = Codec.of(Masked.class);
+        Codec<Shifted> shifted = Codec.of(Shifted.class);
+
+        assertThat(masked.read(new ByteReader(masked.bytes(new Masked(5))))).isEqualTo(new Masked(5));
+        assertThatThrownBy(() -> shifted.read(new ByteReader(shifted.bytes(new Shifted(5)))))
+                .hasMessageEndingWith("changes the value that it is given");
+    }
+}
