@@ -70,7 +70,7 @@ final class ExperimentReader {
         Map<String, String> origins = new LinkedHashMap<>();
         settings.forEach(setting -> origins.computeIfAbsent(
                 setting.texts().get(Key.PROTOCOL), text -> setting.protocol().identity()));
-        for (Key key : List.of(Key.DELAY, Key.LATER_DELAY, Key.TIMEOUT)) {
+        for (Key key : Key.WITH_CONTENT) {
             axes.get(key).forEach(text -> models.identity(text).ifPresent(hash -> origins.put(text, hash)));
         }
         return origins;
@@ -156,7 +156,7 @@ final class ExperimentReader {
                     where(key, texts.get(key)),
                     key.word() + " is '" + texts.get(key) + "': " + message + "; it is " + key.allowed()));
             if (parameters != null) {
-                settings.add(new Setting(settings.size(), texts, parameters));
+                settings.add(new Setting(settings.size(), texts, parameters, models));
             }
         }
         return settings;

@@ -108,7 +108,10 @@ public enum Key {
             "refused",
             "refused or acknowledged"),
     /** What runs it. */
-    ENGINE("engine", "What runs it", "simulated", "simulated or akka");
+    ENGINE("engine", "What runs it", "simulated", "simulated, akka or processes");
+
+    /** Keys whose values may name a class or a file. */
+    static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT);
 
     /** Keys of which seeds do not depend as long as they have their defaults: they came later. */
     private static final Set<Key> LATER_ADDED =

@@ -30,6 +30,7 @@ public final class Models {
     private static final String CLASS = "class:";
 
     private final ClassLoader classes;
+    private final Path directory;
     private final DelayFiles files;
 
     /**
@@ -39,7 +40,18 @@ public final class Models {
      */
     public Models(ClassLoader classes, Path directory) {
         this.classes = classes;
+        this.directory = directory;
         this.files = new DelayFiles(directory);
+    }
+
+    /** Where classes are looked for. */
+    public ClassLoader classes() {
+        return classes;
+    }
+
+    /** What paths are relative to. */
+    public Path directory() {
+        return directory;
     }
 
     /** How long messages take among n. */

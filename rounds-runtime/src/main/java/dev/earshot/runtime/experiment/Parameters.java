@@ -158,7 +158,7 @@ public record Parameters(
             Integer instances = read(Key.INSTANCES, text -> Call.count(text, 1));
             Duration limit = read(Key.LIMIT, Call::span);
             String synchrony = read(Key.SYNCHRONY, text -> oneOf(text, "refused", "acknowledged"));
-            String engine = read(Key.ENGINE, text -> oneOf(text, "simulated", "akka"));
+            String engine = read(Key.ENGINE, text -> oneOf(text, "simulated", "akka", "processes"));
             if (!problems.isEmpty()) {
                 return null;
             }
@@ -176,7 +176,7 @@ public record Parameters(
                     instances,
                     limit,
                     synchrony.equals("acknowledged"),
-                    engine.equals("akka"));
+                    !engine.equals("simulated"));
         }
 
         private Network network(int n, Key delayKey, Key lossKey) {

@@ -11,8 +11,10 @@ public final class Setting {
     private final int index;
     private final Map<Key, String> texts;
     private final Parameters parameters;
+    private final Models models;
 
-    Setting(int index, Map<Key, String> texts, Parameters parameters) {
+    Setting(int index, Map<Key, String> texts, Parameters parameters, Models models) {
+        this.models = models;
         this.index = index;
         this.texts = Collections.unmodifiableMap(new LinkedHashMap<>(texts));
         this.parameters = parameters;
@@ -31,6 +33,16 @@ public final class Setting {
     /** The algorithm. */
     public Protocol<?> protocol() {
         return parameters.protocol();
+    }
+
+    /** Where its classes and files come from. */
+    public Models models() {
+        return models;
+    }
+
+    /** Whether each process runs in a JVM of its own. */
+    public boolean isOnProcesses() {
+        return texts.get(Key.ENGINE).equals("processes");
     }
 
     /** When a run is given up. */

@@ -78,7 +78,7 @@ class ExperimentTest {
                         x.yaml:10: load is 'window(0)': '0' is not a whole number from 1 on; it is sequential, window(20), or rate(100/s) for arrivals at random, so many a second
                         x.yaml:11: repetitions is 'many': 'many' is not a whole number from 1 on; it is a whole number from 1 on
                         x.yaml:12: until is 'soon': there is no such condition; it is a quantile and how exactly it is to be known, as in p50 within 5%
-                        x.yaml:14: engine is 'ns-3': there is no such value; it is simulated or akka
+                        x.yaml:14: engine is 'ns-3': there is no such value; it is simulated, akka or processes
                         """.replace("%s", Policies.TIMEOUTS));
     }
 

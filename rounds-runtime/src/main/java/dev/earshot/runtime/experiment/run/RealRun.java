@@ -9,6 +9,9 @@ import dev.earshot.runtime.akka.ProcessStatus;
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.experiment.Parameters;
+import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.experiment.processes.ProcessGroup;
+import dev.earshot.runtime.experiment.processes.Traffic;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.RunFacts;
@@ -16,18 +19,25 @@ import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * One run on Akka, in real time, all processes in this JVM, with the same delays and losses as a simulated one. The latency is
+ * One run on Akka, in real time, in this JVM or in one for each process, with the same delays and losses as a simulated one. The latency is
  * seen from outside: until the stage of the proposal is complete. Where instances arrive with a rate it begins when an instance is
  * due, also if this JVM stands still then and proposes it later: else those that come in a bad moment would not count (G. Tene,
  * "How not to measure latency", 2013, calls that coordinated omission).
@@ -35,6 +45,9 @@ import java.util.function.LongSupplier;
 final class RealRun {
     /** An instance that has come to its end; the decisions are null if a claim was false. */
     private record Finished(long due, long at, Decisions<Object> decisions, Throwable thrown) {}
+
+    /** New JVMs run so many instances before anything is measured. */
+    private static final int WARM_UP = 300;
 
     private final Parameters parameters;
     private final LongSupplier clock;
@@ -79,32 +92,71 @@ final class RealRun {
             Group<Object, Object> group = faulty.group();
             start = clock.getAsLong();
             faulty.begin();
-            propose(group);
+            propose(group::propose, group::hasFailed, this::close);
             status = group.status().toCompletableFuture().join();
         }
         // where the code of a process threw and others waited for it, that is told when they have stopped
         for (Finished end = finished.poll(); end != null; end = finished.poll()) {
             close(end);
         }
-        omitted();
-        open.forEach(due -> totals.undecided(due, Double.POSITIVE_INFINITY, change));
+
         Counters.Counts counts = status.stream()
                 .map(ProcessStatus::counts)
                 .reduce(Counters.Counts::plus)
                 .orElseThrow();
-        return totals.measured(status.stream().mapToLong(ProcessStatus::posted).sum(), counts, parameters);
+        return measured(
+                Traffic.of(status.stream().mapToLong(ProcessStatus::posted).sum(), counts));
+    }
+
+    /** With a JVM for each process. Instances are judged when all have been killed, since their records are read then. */
+    Measurements onProcesses(Setting setting, long seed) throws InterruptedException {
+        try (ProcessGroup group = ProcessGroup.start(
+                setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, parameters.instances()), WARM_UP)) {
+            group.begin();
+            start = clock.getAsLong();
+            Map<Long, Finished> ended = new HashMap<>();
+            propose(
+                    group::propose,
+                    group::hasFailed,
+                    end -> ended.put(end.decisions().instance(), end));
+            Iterator<Long> dues = List.copyOf(open).iterator();
+            return measured(group.examine(it -> {
+                long due = dues.next();
+                long at = it.decisions()
+                        .map(Decisions::instance)
+                        .map(ended::get)
+                        .map(Finished::at)
+                        .orElse(Long.MAX_VALUE);
+                it.broken()
+                        .ifPresentOrElse(
+                                run -> close(new Finished(due, at, null, new ClaimBrokenException(run))),
+                                () -> it.decisions()
+                                        .ifPresent(decisions -> close(new Finished(due, at, decisions, null))));
+            }));
+        }
+    }
+
+    private Measurements measured(Traffic traffic) {
+        omitted();
+        open.forEach(due -> totals.undecided(due, Double.POSITIVE_INFINITY, change));
+        return totals.measured(traffic, parameters);
     }
 
     /** Proposes what the load allows until all have ended or the time is up. */
-    private void propose(Group<Object, Object> group) throws InterruptedException {
+    private void propose(
+            Function<List<Object>, CompletionStage<Decisions<Object>>> group,
+            BooleanSupplier failed,
+            Consumer<Finished> ends)
+            throws InterruptedException {
         long limit = parameters.limit().toNanos();
-        while (proposed < parameters.instances() || !open.isEmpty()) {
+        int ended = 0;
+        while (ended < parameters.instances()) {
             long now = now();
-            if (now >= limit || group.hasFailed()) {
+            if (now >= limit || failed.getAsBoolean()) {
                 return;
             }
             boolean room = proposed < parameters.instances()
-                    && open.size() < parameters.load().window();
+                    && proposed - ended < parameters.load().window();
             if (room && now >= arrival) {
                 proposeOne(group, parameters.load().rate() > 0 ? arrival : now);
                 next();
@@ -113,7 +165,8 @@ final class RealRun {
             long until = room ? Math.min(limit, arrival) : limit;
             Finished next = finished.poll(until - now, TimeUnit.NANOSECONDS);
             if (next != null) {
-                close(next);
+                ended++;
+                ends.accept(next);
             }
         }
     }
@@ -139,10 +192,10 @@ final class RealRun {
         }
     }
 
-    private void proposeOne(Group<Object, Object> group, long due) {
+    private void proposeOne(Function<List<Object>, CompletionStage<Decisions<Object>>> group, long due) {
         List<Object> inputs = ProposedInputs.of(parameters.protocol(), parameters.n(), parameters.inputs(), random);
         open.add(due);
-        group.propose(inputs)
+        group.apply(inputs)
                 .whenComplete((decisions, thrown) -> finished.add(new Finished(due, now(), decisions, thrown)));
     }
 

@@ -1,7 +1,7 @@
 package dev.earshot.runtime.experiment.run;
 
-import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.experiment.Parameters;
+import dev.earshot.runtime.experiment.processes.Traffic;
 import dev.earshot.runtime.monitor.RoundFacts;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.statistics.Quantiles;
@@ -87,7 +87,8 @@ final class RunTotals {
     }
 
     /** The run of so many instances in figures. */
-    Measurements measured(long messages, Counters.Counts counts, Parameters parameters) {
+    Measurements measured(Traffic traffic, Parameters parameters) {
+        long messages = traffic.posted();
         Measurements measured = new Measurements();
         for (Metric counted : Metric.values()) {
             if (counted.ordinal() >= Metric.ENOUGH.ordinal()) {
@@ -114,8 +115,8 @@ final class RunTotals {
                         Math.ceil(median / parameters.protocol().rounds().size()))
                 .set(Metric.MESSAGES, decided == 0 ? Double.NaN : (double) messages / decided)
                 .set(Metric.THROUGHPUT, seconds > 0 ? decided / seconds : Double.NaN)
-                .set(Metric.LATE, counts.late())
-                .set(Metric.EARLY, counts.kept())
+                .set(Metric.LATE, traffic.late())
+                .set(Metric.EARLY, traffic.early())
                 .set(Metric.HEARD, closings == 0 ? Double.NaN : sums[Metric.HEARD.ordinal()] / closings)
                 .set(Metric.KERNEL, seen == 0 ? Double.NaN : sums[Metric.KERNEL.ordinal()] / seen)
                 .set(Metric.WATCHED, watched)

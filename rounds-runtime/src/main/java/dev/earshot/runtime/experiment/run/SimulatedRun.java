@@ -3,6 +3,7 @@ package dev.earshot.runtime.experiment.run;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.experiment.Parameters;
+import dev.earshot.runtime.experiment.processes.Traffic;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
@@ -64,7 +65,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
             }
         }
         open.forEach(this::close);
-        return totals.measured(simulation.messages(), simulation.counts(), parameters);
+        return totals.measured(Traffic.of(simulation.messages(), simulation.counts()), parameters);
     }
 
     /** The time now, in virtual nanoseconds. */

@@ -33,6 +33,7 @@ public final class Sweep {
 
     private final Experiment experiment;
     private final ResultFolder results;
+    private final Simulator simulator;
     /** How many runs each setting is to have at present. */
     private final int[] wanted;
 
@@ -42,11 +43,19 @@ public final class Sweep {
     private final WarmUp warmUp = new WarmUp();
     private int total;
 
-    private Sweep(Experiment experiment, ResultFolder results) {
+    private Sweep(Experiment experiment, ResultFolder results, Simulator simulator) {
+        this.simulator = simulator;
         this.experiment = experiment;
         this.results = results;
         this.wanted = new int[experiment.settings().size()];
         this.done = new int[experiment.settings().size()];
+    }
+
+    /** Makes simulated runs, here or elsewhere. */
+    @FunctionalInterface
+    public interface Simulator {
+        /** What {@link #simulated} gives. */
+        Measurements run(Setting setting, long seed) throws InterruptedException;
     }
 
     /** Told how far a sweep is. */
@@ -65,8 +74,14 @@ public final class Sweep {
      */
     public static List<Run> run(Experiment experiment, Path folder, int threads, Progress progress)
             throws InterruptedException {
+        return run(experiment, folder, threads, progress, Sweep::simulated);
+    }
+
+    /** The same, with simulated runs made by this simulator. */
+    public static List<Run> run(Experiment experiment, Path folder, int threads, Progress progress, Simulator simulator)
+            throws InterruptedException {
         try (ResultFolder results = new ResultFolder(experiment, folder)) {
-            Sweep sweep = new Sweep(experiment, results);
+            Sweep sweep = new Sweep(experiment, results, simulator);
             sweep.checkKept();
             sweep.all(threads, progress);
             results.seal();
@@ -128,7 +143,7 @@ public final class Sweep {
         experiment.settings().forEach(setting -> tasks.addAll(more(setting)));
         List<Setting> real = tasks.stream()
                 .map(Task::setting)
-                .filter(setting -> setting.parameters().real())
+                .filter(setting -> setting.parameters().real() && !setting.isOnProcesses())
                 .distinct()
                 .toList();
         if (!real.isEmpty()) {
@@ -231,17 +246,17 @@ public final class Sweep {
         long seed = setting.seed(experiment.seed(), repetition);
         if (setting.parameters().real()) {
             RealRun run = new RealRun(setting.parameters(), seed);
-            boolean cold = warmUp.isFirst(setting);
-            Measurements measured = run.run().set(Metric.COLD, cold ? 1 : 0);
+            boolean cold = !setting.isOnProcesses() && warmUp.isFirst(setting);
+            Measurements measured = (setting.isOnProcesses() ? run.onProcesses(setting, seed) : run.run())
+                    .set(Metric.COLD, cold ? 1 : 0);
             return new Run(setting.index(), repetition, seed, measured, run.broken());
         }
-        return run(setting, repetition, seed, setting.parameters().protocol());
+        return new Run(setting.index(), repetition, seed, simulator.run(setting, seed), Optional.empty());
     }
 
-    private static <P extends RoundProcess<?, ?>> Run run(
-            Setting setting, int repetition, long seed, Protocol<P> protocol) {
-        SimulatedRun<P> run = new SimulatedRun<>(protocol, setting.parameters(), seed, null);
-        return new Run(setting.index(), repetition, seed, run.run(), Optional.empty());
+    /** The simulated run of the setting with this seed. */
+    static Measurements simulated(Setting setting, long seed) {
+        return new SimulatedRun<>(setting.protocol(), setting.parameters(), seed, null).run();
     }
 
     /** How a claim became false in a run of the setting; nothing if none did, or if that was on Akka some other time. */
