@@ -1,11 +1,16 @@
 package dev.earshot.cli;
 
+import dev.earshot.cli.deploy.CertificatesCommand;
+import dev.earshot.cli.deploy.NodeCommand;
+import dev.earshot.cli.deploy.StatusCommand;
+import dev.earshot.cli.deploy.WorkerCommand;
 import dev.earshot.cli.experiment.ExperimentCommand;
 import dev.earshot.cli.explore.ExploreCommand;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.options.Version;
 import dev.earshot.cli.project.NewCommand;
+import dev.earshot.cli.run.ProposeCommand;
 import dev.earshot.cli.run.ReplayCommand;
 import dev.earshot.cli.run.RunCommand;
 import dev.earshot.cli.run.SampleCommand;
@@ -41,6 +46,11 @@ import picocli.CommandLine.Option;
             SampleCommand.class,
             ExperimentCommand.class,
             ReplayCommand.class,
+            NodeCommand.class,
+            ProposeCommand.class,
+            StatusCommand.class,
+            CertificatesCommand.class,
+            WorkerCommand.class,
             NewCommand.class,
             CompletionCommand.class
         },

@@ -5,6 +5,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.BadExperimentException;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.specs.ProtocolException;
@@ -50,7 +51,11 @@ public final class Earshot {
         } catch (BadExperimentException e) {
             e.problems().forEach(problem -> refuse(console, problem));
             return Exit.BAD_INPUT.code();
-        } catch (InputException | ProtocolException | MalformedFileException | UnsupportedPlatformException e) {
+        } catch (InputException
+                | RefusedException
+                | ProtocolException
+                | MalformedFileException
+                | UnsupportedPlatformException e) {
             return refuse(console, e.getMessage());
         } catch (Throwable e) {
             Throwable thrown = ClassPath.original(e);

@@ -1,7 +1,10 @@
 package dev.earshot.cli.console;
 
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -73,11 +76,39 @@ public final class Interruption {
     /** The work has stopped, and cannot be interrupted any more; whether the process is ending. */
     private boolean stop() {
         stopped.countDown();
+        return isEnding(hook);
+    }
+
+    /** Takes the hook away, unless the process is ending. */
+    private static boolean isEnding(Thread hook) {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
             return false;
         } catch (IllegalStateException e) {
             return true;
+        }
+    }
+
+    /**
+     * Serves until the service stops by itself, or the process is told to end. The latter is the usual end: the service is stopped, and the
+     * exit code is 0.
+     */
+    public static void serve(Runnable stop, CompletionStage<?> stopped) throws InterruptedException {
+        Thread hook = new Thread(
+                () -> {
+                    CompletableFuture.runAsync(stop)
+                            .completeOnTimeout(null, 10, TimeUnit.SECONDS)
+                            .join();
+                    Runtime.getRuntime().halt(0);
+                },
+                "earshot-leaving");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            stopped.toCompletableFuture().get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException known ? known : new IllegalStateException(e.getCause());
+        } finally {
+            isEnding(hook);
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.options.InsecureOption;
 import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.ParameterOption;
 import dev.earshot.cli.options.Protocols;
@@ -16,18 +17,20 @@ import dev.earshot.cli.options.Question;
 import dev.earshot.cli.options.Version;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Format;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Entry;
 import dev.earshot.runtime.experiment.Experiment;
-import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Models;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.file.ExperimentFile;
 import dev.earshot.runtime.experiment.report.Report;
 import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.experiment.run.Origin;
+import dev.earshot.runtime.experiment.run.RemoteWorkers;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.experiment.run.Sweep;
+import dev.earshot.runtime.tls.Tls;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.io.IOException;
@@ -90,6 +93,16 @@ public final class ExperimentCommand extends Question {
             description =
                     "How many simulated runs at a time (default: one for each core). Results do not depend on it.")
     Integer threads;
+
+    @Option(
+            names = "--workers",
+            paramLabel = "GROUP",
+            description =
+                    "Have simulated runs made by the workers at the addresses in this file. Results do not depend on it.")
+    Path workers;
+
+    @Mixin
+    InsecureOption insecure;
 
     @Mixin
     ClassPathOption classPath;
@@ -179,7 +192,7 @@ public final class ExperimentCommand extends Question {
     }
 
     private List<Run> swept(Console console, Experiment experiment, Path out) throws InterruptedException {
-        int cores = threads == null ? Runtime.getRuntime().availableProcessors() : threads;
+
         long start = console.clock().getAsLong();
         AtomicBoolean cancelled = new AtomicBoolean();
         Runnable cancel = () -> {
@@ -191,7 +204,7 @@ public final class ExperimentCommand extends Question {
         try (Progress progress = new Progress(console, "runs", 1)) {
             return Interruption.possible(
                     cancel,
-                    () -> Sweep.run(experiment, out, cores, (done, all, earlier) -> {
+                    () -> sweep(console, experiment, out, (done, all, earlier) -> {
                         if (cancelled.get()) {
                             throw new CancellationException();
                         }
@@ -204,11 +217,23 @@ public final class ExperimentCommand extends Question {
         }
     }
 
+    private List<Run> sweep(Console console, Experiment experiment, Path out, Sweep.Progress progress)
+            throws InterruptedException {
+        if (workers == null) {
+            return Sweep.run(
+                    experiment, out, threads == null ? Runtime.getRuntime().availableProcessors() : threads, progress);
+        }
+        GroupConfig group = GroupConfig.read(console.resolve(workers));
+        try (RemoteWorkers remote = new RemoteWorkers(group, group.tls(Tls.CLIENT, insecure.allowed, notice -> {}))) {
+            return Sweep.run(experiment, out, threads == null ? RemoteWorkers.AT_ONCE : threads, progress, remote);
+        }
+    }
+
     /** Keeps the first run in which a claim was false, if one was; the text that shows it. */
     private Optional<String> kept(Console console, Summary summary) {
         return summary.broken().flatMap(run -> {
             Setting setting = summary.experiment().settings().get(run.setting());
-            boolean real = setting.texts().get(Key.ENGINE).equals("akka");
+            boolean real = setting.parameters().real();
             return Sweep.broken(setting, run).map(broken -> kept(console, setting.protocol(), broken.trace(), real));
         });
     }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The inputs of processes, as texts. */
-final class InputTexts {
+public final class InputTexts {
     private InputTexts() {}
 
     /**
@@ -16,7 +16,7 @@ final class InputTexts {
      *
      * @throws InputException if they are not n, not of the type, or not as given
      */
-    static List<Object> parse(String inputs, Protocol<?> protocol, int n) {
+    public static List<Object> parse(String inputs, Protocol<?> protocol, int n) {
         try {
             List<Object> values = inputs == null ? defaults(protocol, n) : parse(inputs, protocol.inputs(), n);
             protocol.requireGiven(values);

@@ -26,6 +26,7 @@ final class InstanceCounts {
     private Decisions<Object> failing;
     private Looked looked = Looked.NOTHING;
     private Throwable unexpected;
+    private String unwatched;
     private boolean stuck;
     private int begun;
     private int decided;
@@ -67,11 +68,18 @@ final class InstanceCounts {
             first = decisions;
         }
         decided++;
-        String values =
-                decisions.values().stream().map(StateFields::show).sorted().collect(Collectors.joining(" and "));
+        String values = (decisions.values().isEmpty()
+                        ? decisions.outcomes().stream()
+                                .flatMap(outcome -> outcome.value().stream())
+                                .limit(1)
+                        : decisions.values().stream())
+                .map(StateFields::show)
+                .sorted()
+                .collect(Collectors.joining(" and "));
         results.merge(values.isEmpty() ? "nothing" : values, 1, Integer::sum);
         decisions.outcomes().stream()
                 .mapToInt(outcome -> outcome.round() + 1)
+                .filter(count -> count > 0)
                 .max()
                 .ifPresent(rounds::accept);
     }
@@ -144,5 +152,14 @@ final class InstanceCounts {
     /** What nobody expected: a bug, or that the code of a claim threw. */
     synchronized Optional<Throwable> unexpected() {
         return Optional.ofNullable(unexpected);
+    }
+
+    /** Nobody has watched the claims; this says what was looked at instead. */
+    synchronized void unwatched(String instead) {
+        unwatched = instead;
+    }
+
+    synchronized Optional<String> unwatched() {
+        return Optional.ofNullable(unwatched);
     }
 }

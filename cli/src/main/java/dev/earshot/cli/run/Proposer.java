@@ -2,12 +2,14 @@ package dev.earshot.cli.run;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Progress;
-import dev.earshot.runtime.akka.Group;
+import dev.earshot.runtime.akka.Decisions;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Proposes instances to a group, a bounded number at the same time.
@@ -16,7 +18,7 @@ import java.util.function.BooleanSupplier;
  * @param stop whether to end now, as if the limit were reached
  */
 record Proposer(
-        Group<Object, Object> group,
+        Function<List<Object>, CompletionStage<Decisions<Object>>> group,
         List<Object> inputs,
         int instances,
         int inFlight,
@@ -24,17 +26,15 @@ record Proposer(
         BooleanSupplier stop) {
     private static final long PATIENCE = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** Runs all instances, until they have ended, the tally is over, the code of a process threw, or the limit is reached. */
+    /** Runs all instances, until they have ended, the tally is over, it is told to stop, or the limit is reached. */
     void run(InstanceCounts tally, Console console) throws InterruptedException {
         Semaphore places = new Semaphore(inFlight);
         long start = console.clock().getAsLong();
         int proposed = 0;
         try (Progress progress = new Progress(console, "instances", instances)) {
-            // a process whose code threw may be waited for without end
-            while (!tally.isOver()
-                    && !group.hasFailed()
-                    && !stop.getAsBoolean()
-                    && console.clock().getAsLong() - start < limit.toNanos()) {
+
+            while (!tally.isOver() && !stop.getAsBoolean() && console.clock().getAsLong() - start < limit.toNanos()) {
+
                 boolean all = proposed == instances;
                 if (places.tryAcquire(all ? inFlight : 1, PATIENCE, TimeUnit.NANOSECONDS)) {
                     if (all) {
@@ -42,7 +42,7 @@ record Proposer(
                     }
                     proposed++;
                     tally.begin();
-                    group.propose(inputs).whenComplete((decisions, thrown) -> {
+                    group.apply(inputs).whenComplete((decisions, thrown) -> {
                         try {
                             tally.add(decisions, thrown);
                         } catch (Throwable unreadable) {

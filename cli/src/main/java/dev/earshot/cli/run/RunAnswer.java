@@ -34,9 +34,10 @@ import java.util.stream.Collectors;
  *
  * @param instances how many were asked for
  * @param nanos how long it took
+ * @param where what ran it, as in "on Akka"
  */
 record RunAnswer<P extends RoundProcess<?, ?>>(
-        Protocol<P> protocol, List<Object> inputs, int instances, InstanceCounts tally, long nanos) {
+        Protocol<P> protocol, List<Object> inputs, int instances, InstanceCounts tally, long nanos, String where) {
     /**
      * No claim was false; undecided if some instance was not decided in time.
      *
@@ -47,7 +48,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         int undecided = instances - tally.decided();
         int begun = tally.begun();
         StringBuilder text = new StringBuilder("RAN " + (begun < instances ? begun + " of " : "")
-                + Words.count(instances, "instance") + " on Akka   "
+                + Words.count(instances, "instance") + " " + where + "   "
                 + protocol.name() + Words.parameters(protocol) + "   n=" + inputs.size() + ", inputs "
                 + inputs.stream().map(StateFields::show).collect(Collectors.joining(",")) + "\n");
         Optional<RunFacts> facts = facts();
@@ -83,13 +84,25 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                 summary(1));
     }
 
+    /** Members told different results, of an algorithm that claims agreement. */
+    Answer disagreed(Decisions<Object> decisions) {
+        String text = "REFUTED  " + protocol.name() + ".agreement   n=" + inputs.size() + ", in a run " + where + "\n  "
+                + decisions + "\n  verify or explore may find a run that replay can show\n";
+        return new Answer(
+                Exit.REFUTED,
+                text,
+                data(facts(), Optional.of(Map.of("claim", "agreement", "results", decisions.toString()))),
+                summary(1));
+    }
+
     /** The code of a round threw; the run is not recorded up to there, as that round did not close. */
     Answer undefined(ProcessFailure failure) {
         String claim = protocol.name() + "." + Violation.DEFINEDNESS;
-        String text = "REFUTED  " + claim + "   n=" + inputs.size() + ", in a run on Akka\n  " + failure.getMessage()
-                + "\n  sample may find a run that replay can show:  ./earshot sample "
-                + protocol.type().getName()
-                + " --n " + inputs.size() + "\n";
+        String text =
+                "REFUTED  " + claim + "   n=" + inputs.size() + ", in a run " + where + "\n  " + failure.getMessage()
+                        + "\n  sample may find a run that replay can show:  ./earshot sample "
+                        + protocol.type().getName()
+                        + " --n " + inputs.size() + "\n";
         return new Answer(Exit.REFUTED, text, data(facts(), Optional.of(Refutation.data(failure))), summary(1));
     }
 
@@ -114,7 +127,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
             }
             lines.add("took " + seconds() + " s");
         }
-        lines.add(Words.held(tally.looked(), "instance"));
+        lines.add(tally.unwatched().orElseGet(() -> Words.held(tally.looked(), "instance")));
         facts.ifPresent(found -> lines.addAll(found.lines()));
         return lines;
     }
@@ -135,9 +148,12 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                     + outcome.value()
                             .map(value -> "decided " + StateFields.show(value)
                                     + outcome.learnedFrom()
-                                            .map(from -> ", learned from " + from)
+                                            .map(from -> from.index() == p ? " before" : ", learned from " + from)
                                             .orElseGet(() -> " after " + Words.count(outcome.round() + 1, "round")))
-                            .orElseGet(() -> resultless(decisions.record().orElseThrow(), p)));
+                            .orElseGet(() -> decisions
+                                    .record()
+                                    .map(record -> resultless(record, p))
+                                    .orElse("told no result")));
         }
         return lines;
     }

@@ -5,6 +5,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Refutation;
+import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.GroupOptions;
 import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.ProtocolOptions;
@@ -13,11 +14,12 @@ import dev.earshot.cli.options.RunFiles;
 import dev.earshot.cli.options.RunOptions;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.report.Answer;
+import dev.earshot.runtime.akka.ClaimBrokenException;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.GroupBuilder;
 import dev.earshot.runtime.core.ProcessFailure;
-import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.experiment.processes.ProcessGroup;
 import dev.earshot.runtime.experiment.run.FaultyGroup;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.RunRecord;
@@ -36,7 +38,7 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
         name = "run",
         description = {
-            "Run PROTOCOL on Akka, all processes in this JVM, and watch its claims.",
+            "Run PROTOCOL on Akka, in this JVM or in one for each process, and watch its claims.",
             "Claims are watched at the lock-step cuts of the run: every process at the start of the same round."
         })
 public final class RunCommand extends Question {
@@ -77,6 +79,12 @@ public final class RunCommand extends Question {
                     + " (default: 0).")
     long seed;
 
+    @Option(
+            names = "--processes",
+            description =
+                    "Start a JVM for each process, with TLS and a journal. A crash is kill -9 then, and a process that comes back has its state.")
+    boolean processes;
+
     @Override
     protected boolean canBeCutShort() {
         return true;
@@ -98,37 +106,76 @@ public final class RunCommand extends Question {
             throws InterruptedException {
         List<Object> values = options.values(algorithm, group.n);
         long start = console.clock().getAsLong();
-        InstanceCounts tally = tallied(console, setting, values);
-        long nanos = console.clock().getAsLong() - start;
+        InstanceCounts tally = new InstanceCounts();
+        long nanos;
+        if (processes) {
+            nanos = onProcesses(console, setting, values, tally);
+        } else {
+            inThisJvm(console, setting, values, tally);
+            nanos = console.clock().getAsLong() - start;
+        }
         tally.unexpected().ifPresent(bug -> {
             if (bug instanceof ProtocolException claim) {
                 throw claim;
             }
             throw new IllegalStateException("a run failed", bug);
         });
-        return answer(console, algorithm, new RunAnswer<>(algorithm, values, instances, tally, nanos));
+        return answer(
+                console,
+                algorithm,
+                new RunAnswer<>(
+                        algorithm,
+                        values,
+                        instances,
+                        tally,
+                        nanos,
+                        processes ? "on " + Words.count(group.n, "JVM") : "on Akka"));
     }
 
-    private InstanceCounts tallied(Console console, Setting setting, List<Object> values) throws InterruptedException {
-        InstanceCounts tally = new InstanceCounts();
-        try {
-            if (options.synchronous) {
-                FaultyGroup.rehearse(setting, seed);
-            }
-            FaultyGroup faulty = FaultyGroup.start(setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight));
-            try {
-                faulty.begin();
-                new Proposer(faulty.group(), values, instances, inFlight, setting.limit(), this::isInterrupted)
-                        .run(tally, console);
-            } finally {
-                stop(faulty, tally);
-            }
-            // when it has stopped all has been looked at
-            tally.looked(faulty.group().looked());
-        } catch (RefusedException e) {
-            throw new InputException(e.getMessage(), e);
+    /** Gives how long the instances took, without the start of the JVMs. */
+    private long onProcesses(Console console, Setting setting, List<Object> values, InstanceCounts tally)
+            throws InterruptedException {
+        try (ProcessGroup jvms =
+                ProcessGroup.start(setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight), 3)) {
+            jvms.begin();
+            long start = console.clock().getAsLong();
+            new Proposer(jvms::propose, values, instances, inFlight, setting.limit(), this::isInterrupted)
+                    .run(new InstanceCounts(), console);
+            long nanos = console.clock().getAsLong() - start;
+            jvms.examine(it -> {
+                tally.begin();
+                tally.looked(tally.looked().plus(it.looked()));
+                it.broken()
+                        .ifPresentOrElse(
+                                run -> tally.add(null, new ClaimBrokenException(run)),
+                                () -> it.decisions().ifPresent(decisions -> tally.add(decisions, null)));
+            });
+            return nanos;
         }
-        return tally;
+    }
+
+    private void inThisJvm(Console console, Setting setting, List<Object> values, InstanceCounts tally)
+            throws InterruptedException {
+        if (options.synchronous) {
+            FaultyGroup.rehearse(setting, seed);
+        }
+        FaultyGroup faulty = FaultyGroup.start(setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight));
+        try {
+            faulty.begin();
+            // a process whose code threw may be waited for without end
+            new Proposer(
+                            faulty.group()::propose,
+                            values,
+                            instances,
+                            inFlight,
+                            setting.limit(),
+                            () -> isInterrupted() || faulty.group().hasFailed())
+                    .run(tally, console);
+        } finally {
+            stop(faulty, tally);
+        }
+        // when it has stopped all has been looked at
+        tally.looked(faulty.group().looked());
     }
 
     /** Stops the group, or leaves it to the end of this process where code of a round has no end. */

@@ -1,0 +1,133 @@
+package dev.earshot.cli.deploy;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.Table;
+import dev.earshot.cli.options.GroupFileOptions;
+import dev.earshot.cli.options.Question;
+import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.report.Exit;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.client.Client;
+import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.specs.PidSet;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Asks the members of a group how they are. */
+@picocli.CommandLine.Command(
+        name = "status",
+        description = {"Show how the members of a group are.", "The exit code is 2 unless all are up."})
+public final class StatusCommand extends Question {
+    @Mixin
+    GroupFileOptions file;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PROTOCOL",
+            description = "The algorithm (default: that of the file).")
+    String protocol;
+
+    @Override
+    protected Answer answer(Console console) throws InterruptedException {
+        GroupConfig group = file.read(console);
+        try (Client client = Client.connect(
+                group,
+                file.protocol(console, group, protocol),
+                new Client.Settings(Integer.class, PidSet.all(group.n()), 0, Duration.ZERO, file.insecure.allowed))) {
+            client.refuseMisfit();
+            return answer(group, client.contacts());
+        }
+    }
+
+    private static Answer answer(GroupConfig group, List<Client.Contact> contacts) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                "process",
+                "state",
+                "instance",
+                "undecided",
+                "round",
+                "live",
+                "journal",
+                "refused",
+                "dropped",
+                "last heard (cluster)"));
+        List<Object> members = new ArrayList<>();
+        int up = 0;
+        for (int p = 0; p < group.n(); p++) {
+            Client.Contact contact = contacts.get(p);
+            String state = contact.status()
+                    .map(it -> it.admitted() ? "up" : "waiting")
+                    .orElse(contact.misfit() ? "refused" : "down");
+            up += state.equals("up") ? 1 : 0;
+            List<String> row = new ArrayList<>(List.of("p" + p, state));
+            Map<String, Object> data = new LinkedHashMap<>();
+            data.put("process", "p" + p);
+            data.put("state", state);
+            if (contact.status().isPresent()) {
+                row.addAll(cells(p, contact.status().get()));
+                put(contact.status().get(), data);
+            } else {
+                row.addAll(Collections.nCopies(rows.get(0).size() - 3, "-"));
+                row.add(contact.trouble());
+                data.put("trouble", contact.trouble());
+            }
+            rows.add(row);
+            members.add(data);
+        }
+        Map<String, Object> summary = new LinkedHashMap<>();
+        summary.put("members", group.n());
+        summary.put("up", up);
+        return new Answer(
+                up == group.n() ? Exit.HOLDS : Exit.UNDECIDED, Table.of(rows), Map.of("members", members), summary);
+    }
+
+    private static List<String> cells(int self, MemberStatus it) {
+        StringJoiner heard = new StringJoiner(", ");
+        for (int q = 0; q < it.peers().size(); q++) {
+            MemberStatus.Peer peer = it.peers().get(q);
+            if (q != self) {
+                heard.add("p" + q + " "
+                        + (peer.silentMillis() < 0
+                                ? "never"
+                                : String.format(Locale.ROOT, "%.1f s", peer.silentMillis() / 1e3))
+                        + " (" + peer.hint() + ")");
+            }
+        }
+        return List.of(
+                "" + it.highest(),
+                "" + it.undecided(),
+                it.round() < 0 ? "-" : "" + (it.round() + 1),
+                "" + it.live(),
+                it.journalBytes() < 0 ? "none" : (it.journalBytes() + 1023) / 1024 + " KiB",
+                "" + it.refused(),
+                "" + it.dropped(),
+                heard.toString());
+    }
+
+    private static void put(MemberStatus it, Map<String, Object> data) {
+        data.put("instance", it.highest());
+        data.put("floor", it.floor());
+        data.put("undecided", it.undecided());
+        data.put("round", it.round() < 0 ? null : it.round() + 1);
+        data.put("live", it.live());
+        data.put("journalBytes", it.journalBytes() < 0 ? null : it.journalBytes());
+        data.put("refused", it.refused());
+        data.put("dropped", it.dropped());
+        data.put(
+                "silentMillis",
+                it.peers().stream()
+                        .map(peer -> peer.silentMillis() < 0 ? null : peer.silentMillis())
+                        .toList());
+        data.put("cluster", it.peers().stream().map(MemberStatus.Peer::hint).toList());
+    }
+}

@@ -1,0 +1,61 @@
+package dev.earshot.cli.deploy;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.Interruption;
+import dev.earshot.cli.console.Words;
+import dev.earshot.cli.options.Command;
+import dev.earshot.cli.options.GroupFileOptions;
+import dev.earshot.cli.options.Help;
+import dev.earshot.cli.options.OptionValues;
+import dev.earshot.cli.report.Exit;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.experiment.Models;
+import dev.earshot.runtime.experiment.run.Worker;
+import dev.earshot.runtime.wire.Endpoint;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs a worker for experiments. */
+@picocli.CommandLine.Command(
+        name = "worker",
+        description = "Make simulated runs for experiment --workers, until it is told to end.")
+public final class WorkerCommand implements Command {
+    @Mixin
+    GroupFileOptions file;
+
+    @Parameters(index = "1", paramLabel = "PROCESS", description = "Whose address and certificate it takes: p0, p1, …")
+    String process;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "COUNT",
+            converter = OptionValues.Positive.class,
+            description = "How many runs at a time (default: one for each core).")
+    int threads = Runtime.getRuntime().availableProcessors();
+
+    @Mixin
+    Help help;
+
+    @Override
+    public Exit run(Console console) throws InterruptedException {
+        GroupConfig group = file.read(console);
+        Endpoint own = group.members().get(group.indexOf(process));
+        Consumer<String> notices = what -> console.err().println(process + " " + what);
+        try (Worker worker = new Worker(
+                group,
+                process,
+                group.tls(process, file.insecure.allowed, notice -> {}),
+                new Models(file.classes(console, group).loader(), console.directory()),
+                threads)) {
+            notices.accept("is up as a worker at " + own.host() + ":" + own.clientPort() + ", with "
+                    + Words.count(threads, "thread"));
+            Interruption.serve(
+                    () -> notices.accept("has left after " + Words.count(worker.runs(), "run")),
+                    new CompletableFuture<>());
+        }
+        return Exit.HOLDS;
+    }
+}

@@ -1,0 +1,52 @@
+package dev.earshot.cli.options;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.specs.lockstep.Protocol;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** A group on several machines, by its file. */
+public final class GroupFileOptions {
+    @Parameters(index = "0", paramLabel = "GROUP", description = "The file of the group, in HOCON.")
+    Path file;
+
+    @Mixin
+    public InsecureOption insecure;
+
+    @Mixin
+    ClassPathOption classPath;
+
+    /** What the file says. */
+    public GroupConfig read(Console console) {
+        return GroupConfig.read(console.resolve(file));
+    }
+
+    /** The classes of the option, or else those of the file. */
+    public ClassPath classes(Console console, GroupConfig group) {
+        List<Path> places = group.code().classPath();
+        return classPath.text != null || places.isEmpty()
+                ? classPath.get(console)
+                : ClassPath.of(
+                        places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)), console);
+    }
+
+    /** The algorithm with this name, or that of the file if the name is null. */
+    public Protocol<?> protocol(Console console, GroupConfig group, String name) {
+        String chosen = Optional.ofNullable(name)
+                .or(group.code()::protocol)
+                .orElseThrow(() ->
+                        new InputException(file + " names no algorithm; add a line such as protocol = LastVoting"));
+        Class<?> type = Protocols.find(chosen, classes(console, group));
+        List<String> parameters = group.code().parameters().entrySet().stream()
+                .map(Object::toString)
+                .toList();
+        return Protocols.make(type, new ParameterOption(parameters).values(type, group.n()), group.n());
+    }
+}

@@ -1,0 +1,51 @@
+# Three members and a client; ../deployment.md says how to start them. Each container sees only its own key.
+x-earshot: &earshot
+  image: eclipse-temurin:17-jre
+  working_dir: /group
+  entrypoint: [java, -jar, /earshot/earshot-cli.jar]
+
+services:
+  p0:
+    <<: *earshot
+    command: [node, compose.conf, p0]
+    restart: on-failure
+    volumes:
+      - ../../cli/target:/earshot:ro
+      - ./compose.conf:/group/compose.conf:ro
+      - ./compose-tls/authority.crt:/group/compose-tls/authority.crt:ro
+      - ./compose-tls/p0:/group/compose-tls/p0:ro
+      - p0:/journal
+  p1:
+    <<: *earshot
+    command: [node, compose.conf, p1]
+    restart: on-failure
+    volumes:
+      - ../../cli/target:/earshot:ro
+      - ./compose.conf:/group/compose.conf:ro
+      - ./compose-tls/authority.crt:/group/compose-tls/authority.crt:ro
+      - ./compose-tls/p1:/group/compose-tls/p1:ro
+      - p1:/journal
+  p2:
+    <<: *earshot
+    command: [node, compose.conf, p2]
+    restart: on-failure
+    volumes:
+      - ../../cli/target:/earshot:ro
+      - ./compose.conf:/group/compose.conf:ro
+      - ./compose-tls/authority.crt:/group/compose-tls/authority.crt:ro
+      - ./compose-tls/p2:/group/compose-tls/p2:ro
+      - p2:/journal
+  client:
+    <<: *earshot
+    command: [status, compose.conf]
+    profiles: [client]
+    volumes:
+      - ../../cli/target:/earshot:ro
+      - ./compose.conf:/group/compose.conf:ro
+      - ./compose-tls/authority.crt:/group/compose-tls/authority.crt:ro
+      - ./compose-tls/client:/group/compose-tls/client:ro
+
+volumes:
+  p0:
+  p1:
+  p2:
