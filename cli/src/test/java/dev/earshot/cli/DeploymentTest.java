@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import dev.earshot.runtime.experiment.Models;
-import dev.earshot.runtime.experiment.run.Worker;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.wire.Endpoint;
+import dev.earshot.runtime.worker.Worker;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ServerSocket;
@@ -161,7 +161,7 @@ class DeploymentTest {
         Worker dying = new Worker(group, "p0", Optional.empty(), models, 1);
         CompletableFuture<Ran> spread =
                 CompletableFuture.supplyAsync(() -> earshot(sweep + "spread --workers group.conf"));
-        while (dying.runs() == 0 && !spread.isDone()) {
+        while (dying.jobs() == 0 && !spread.isDone()) {
             Thread.yield();
         }
 
@@ -170,10 +170,29 @@ class DeploymentTest {
             assertThat(spread.get().exit())
                     .as(spread.get().both())
                     .isEqualTo(earshot(sweep + "alone").exit());
-            assertThat(dying.runs() + late.runs()).isGreaterThanOrEqualTo(300);
+            assertThat(dying.jobs() + late.jobs()).isGreaterThanOrEqualTo(300);
         }
 
         assertThat(folder.resolve("spread/runs.csv")).hasSameBinaryContentAs(folder.resolve("alone/runs.csv"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0, simulate BenOr --n 3 --runs 700 --loss 0.1",
+        "1, simulate FloodMin --n 2 --synchronous --runs 20000 --loss 0.03",
+        "0, sample LastVoting --n 3 --rounds 9000",
+        "1, sample UniformVoting --n 3 --under non-empty"
+    })
+    void a_random_search_on_workers_says_what_it_says_alone(int exit, String line) throws IOException {
+        GroupConfig group = GroupConfig.read(Loopback.write(folder, 1, ""));
+        Ran alone = earshot(line);
+
+        try (Worker worker =
+                new Worker(group, "p0", Optional.empty(), new Models(getClass().getClassLoader(), folder), 1)) {
+            assertThat(earshot(line + " --workers group.conf")).isEqualTo(alone);
+            assertThat(worker.jobs()).isPositive();
+        }
+        assertThat(alone.exit()).isEqualTo(exit);
     }
 
     @ParameterizedTest

@@ -10,8 +10,8 @@ import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.experiment.Models;
-import dev.earshot.runtime.experiment.run.Worker;
 import dev.earshot.runtime.wire.Endpoint;
+import dev.earshot.runtime.worker.Worker;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** Runs a worker for experiments. */
 @picocli.CommandLine.Command(
         name = "worker",
-        description = "Make simulated runs for experiment --workers, until it is told to end.")
+        description = "Make runs for experiment, simulate and sample with --workers, until it is told to end.")
 public final class WorkerCommand implements Command {
     @Mixin
     GroupFileOptions file;
@@ -53,7 +53,7 @@ public final class WorkerCommand implements Command {
             notices.accept("is up as a worker at " + own.host() + ":" + own.clientPort() + ", with "
                     + Words.count(threads, "thread"));
             Interruption.serve(
-                    () -> notices.accept("has left after " + Words.count(worker.runs(), "run")),
+                    () -> notices.accept("has left after " + Words.count(worker.jobs(), "job")),
                     new CompletableFuture<>());
         }
         return Exit.HOLDS;

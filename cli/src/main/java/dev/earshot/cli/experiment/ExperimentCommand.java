@@ -9,15 +9,14 @@ import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
-import dev.earshot.cli.options.InsecureOption;
 import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.ParameterOption;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.options.Version;
+import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Format;
-import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Entry;
 import dev.earshot.runtime.experiment.Experiment;
@@ -27,10 +26,9 @@ import dev.earshot.runtime.experiment.file.ExperimentFile;
 import dev.earshot.runtime.experiment.report.Report;
 import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.experiment.run.Origin;
-import dev.earshot.runtime.experiment.run.RemoteWorkers;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.experiment.run.Sweep;
-import dev.earshot.runtime.tls.Tls;
+import dev.earshot.runtime.worker.RemoteWorkers;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.io.IOException;
@@ -94,15 +92,8 @@ public final class ExperimentCommand extends Question {
                     "How many simulated runs at a time (default: one for each core). Results do not depend on it.")
     Integer threads;
 
-    @Option(
-            names = "--workers",
-            paramLabel = "GROUP",
-            description =
-                    "Have simulated runs made by the workers at the addresses in this file. Results do not depend on it.")
-    Path workers;
-
     @Mixin
-    InsecureOption insecure;
+    WorkersOption workers;
 
     @Mixin
     ClassPathOption classPath;
@@ -219,12 +210,11 @@ public final class ExperimentCommand extends Question {
 
     private List<Run> sweep(Console console, Experiment experiment, Path out, Sweep.Progress progress)
             throws InterruptedException {
-        if (workers == null) {
+        if (!workers.isGiven()) {
             return Sweep.run(
                     experiment, out, threads == null ? Runtime.getRuntime().availableProcessors() : threads, progress);
         }
-        GroupConfig group = GroupConfig.read(console.resolve(workers));
-        try (RemoteWorkers remote = new RemoteWorkers(group, group.tls(Tls.CLIENT, insecure.allowed, notice -> {}))) {
+        try (RemoteWorkers remote = workers.connect(console)) {
             return Sweep.run(experiment, out, threads == null ? RemoteWorkers.AT_ONCE : threads, progress, remote);
         }
     }

@@ -65,7 +65,8 @@ public final class SettingOptions {
         entries.add(entry(Key.N, "" + n));
         entries.add(entry(Key.SYNCHRONY, synchronous ? "acknowledged" : "refused"));
         for (Key key : keys()) {
-            entries.add(entry(key, spec.findOption("--" + key.word()).getValue()));
+            OptionSpec option = spec.findOption("--" + key.word());
+            entries.add(entry(key, option == null ? key.byDefault() : option.getValue()));
         }
         Models models = new Models(protocol.classPath.get(console).loader(), console.directory());
         return Experiment.of(entries, (text, count) -> algorithm, models)

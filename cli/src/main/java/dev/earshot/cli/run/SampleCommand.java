@@ -11,19 +11,23 @@ import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.ProtocolOptions;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.options.RunFiles;
+import dev.earshot.cli.options.SettingOptions;
+import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.runtime.worker.RemoteWorkers;
+import dev.earshot.runtime.worker.SamplerText;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.heardof.PredicateNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.Sample;
-import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.sampling.Shrinker;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -86,18 +90,22 @@ public final class SampleCommand extends Question {
             description = "Where to keep a failing run (default: target/earshot).")
     Path folder;
 
+    @Mixin
+    WorkersOption workers;
+
     @Override
     protected boolean canBeCutShort() {
         return true;
     }
 
     @Override
-    protected Answer answer(Console console) {
+    protected Answer answer(Console console) throws InterruptedException {
         RunFiles.takeIfNamed(console, folder);
         return sampled(console, protocol.load(console, group.n));
     }
 
-    private <P extends RoundProcess<?, ?>> Answer sampled(Console console, Protocol<P> algorithm) {
+    private <P extends RoundProcess<?, ?>> Answer sampled(Console console, Protocol<P> algorithm)
+            throws InterruptedException {
         if (!algorithm.inputs().isKnown()) {
             throw new InputException("inputs of " + algorithm.name() + " are of "
                     + algorithm.inputs().type() + ", which cannot be made up; sampling takes integers, booleans,"
@@ -106,17 +114,24 @@ public final class SampleCommand extends Question {
         Optional<RoundPredicate<P>> predicate = Optional.ofNullable(under).map(SampleCommand::<P>predicate);
         int perRun = length == null ? Math.max(8, 4 * algorithm.rounds().size()) : length;
         int runs = (rounds - 1) / perRun + 1;
-        Sampler<P> sampler = Sampler.of(algorithm, group.n)
-                .values(values)
-                .rounds(perRun)
-                .runs(runs)
-                .seed(seed);
+        SamplerText sampler = new SamplerText(values, perRun, seed, Optional.ofNullable(under));
         Sample sample;
         try (Progress progress = new Progress(console, "runs", runs)) {
-            sample = predicate.map(sampler::under).orElse(sampler).sample(done -> {
+            IntPredicate goOn = done -> {
                 progress.done(done);
                 return !isInterrupted();
-            });
+            };
+            if (workers.isGiven()) {
+                try (RemoteWorkers remote = workers.connect(console)) {
+                    sample = remote.sample(
+                            SettingOptions.setting(spec, console, protocol, algorithm, group.n, true),
+                            sampler,
+                            runs,
+                            goOn);
+                }
+            } else {
+                sample = sampler.read(algorithm, group.n).runs(runs).sample(goOn);
+            }
         }
         SampleAnswer answer = new SampleAnswer(algorithm, sample, seed, assumed(algorithm));
         if (sample.failure().isEmpty()) {

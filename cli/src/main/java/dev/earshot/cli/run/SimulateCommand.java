@@ -13,12 +13,14 @@ import dev.earshot.cli.options.Question;
 import dev.earshot.cli.options.RunFiles;
 import dev.earshot.cli.options.RunOptions;
 import dev.earshot.cli.options.SettingOptions;
+import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.run.SingleInstance;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.worker.RemoteWorkers;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
@@ -62,6 +64,9 @@ public final class SimulateCommand extends Question {
             description = "How many runs, with as many seeds from --seed on (default: 1).")
     int runs;
 
+    @Mixin
+    WorkersOption workers;
+
     @Override
     protected boolean canBeCutShort() {
         return true;
@@ -83,17 +88,28 @@ public final class SimulateCommand extends Question {
                 SettingOptions.setting(spec, console, protocol, algorithm, group.n, options.synchronous));
     }
 
-    private <P extends RoundProcess<?, ?>> Answer answer(Console console, Protocol<P> algorithm, Setting setting) {
+    private <P extends RoundProcess<?, ?>> Answer answer(Console console, Protocol<P> algorithm, Setting setting)
+            throws InterruptedException {
         List<Object> values = options.values(algorithm, group.n);
         Simulated<P> all = new Simulated<>(algorithm, values, seed);
         try (Progress progress = new Progress(console, "runs", runs)) {
-            for (int i = 0; i < runs && all.failing().isEmpty() && !isInterrupted(); i++) {
+            for (int i = 0; i < runs && all.failing().isEmpty() && !isInterrupted(); i = all.runs()) {
                 SingleInstance<P> instance =
                         SingleInstance.run(setting, algorithm, seed + i, values, this::isInterrupted);
                 if (!isInterrupted() || instance.isDecided()) {
                     all.add(instance);
                 }
                 progress.done(i + 1);
+                // the first run and a failing one are shown whole, so they are made here
+                if (i == 0 && workers.isGiven() && !instance.isFailing() && !isInterrupted()) {
+                    try (RemoteWorkers remote = workers.connect(console)) {
+                        remote.simulate(setting, values, seed + 1, runs - 1, run -> {
+                            all.add(run);
+                            progress.done(all.runs());
+                            return !isInterrupted();
+                        });
+                    }
+                }
             }
         } catch (RefusedException e) {
             throw new InputException(e.getMessage(), e);

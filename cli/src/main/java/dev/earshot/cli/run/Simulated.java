@@ -2,17 +2,14 @@ package dev.earshot.cli.run;
 
 import dev.earshot.runtime.experiment.run.SingleInstance;
 import dev.earshot.runtime.monitor.Looked;
-import dev.earshot.runtime.sim.Episode;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.StateFields;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** What became of simulated runs of one setting, added up; runs that are the same to the operator are not kept. */
 final class Simulated<P extends RoundProcess<?, ?>> {
@@ -37,27 +34,21 @@ final class Simulated<P extends RoundProcess<?, ?>> {
     }
 
     void add(SingleInstance<P> instance) {
-        runs++;
-        messages += instance.messages();
         first = first == null ? instance : first;
-        looked = looked.plus(instance.episode().looked());
-        if (instance.episode().broken().isPresent()
-                || instance.episode().failure().isPresent()) {
-            failing = instance;
-        } else if (instance.isDecided()) {
-            times.add(instance.last());
-            rounds.accept(instance.rounds());
-            results.merge(values(instance.episode()), 1, Integer::sum);
-        }
-        broken += instance.episode().brokenAssumption().isPresent() ? 1 : 0;
+        failing = instance.isFailing() ? instance : failing;
+        add(instance.brief());
     }
 
-    private String values(Episode<P> episode) {
-        TreeSet<String> values = new TreeSet<>();
-        for (int p = 0; p < inputs.size(); p++) {
-            episode.result(p).ifPresent(result -> values.add(StateFields.show(result.value())));
-        }
-        return String.join(" and ", values);
+    void add(SingleInstance.Brief run) {
+        runs++;
+        messages += run.messages();
+        looked = looked.plus(run.looked());
+        run.decided().ifPresent(values -> {
+            times.add(run.last());
+            rounds.accept(run.rounds());
+            results.merge(values, 1, Integer::sum);
+        });
+        broken += run.brokeAssumption() ? 1 : 0;
     }
 
     Protocol<P> protocol() {

@@ -13,7 +13,9 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,6 +116,9 @@ final class ValueCodecs {
         }
         if (raw == List.class) {
             return new Many(of(type.arguments().get(0)));
+        }
+        if (raw == Map.class) {
+            return new Pairs(of(type.arguments().get(0)), of(type.arguments().get(1)));
         }
         if (raw == PidMap.class) {
             return new Listed(
@@ -258,6 +263,30 @@ final class ValueCodecs {
             }
             in.leave();
             return List.copyOf(elements);
+        }
+    }
+
+    /** A map, in its order. */
+    private record Pairs(ValueCodec keys, ValueCodec values) implements ValueCodec {
+        @Override
+        public void write(Object value, ByteWriter out) {
+            Map<?, ?> map = (Map<?, ?>) value;
+            out.writeNumber(map.size());
+            map.forEach((key, it) -> {
+                keys.write(key, out);
+                values.write(it, out);
+            });
+        }
+
+        @Override
+        public Object read(ByteReader in) {
+            in.enter();
+            Map<Object, Object> map = new LinkedHashMap<>();
+            for (int left = in.readLength(); left > 0; left--) {
+                map.put(keys.read(in), values.read(in));
+            }
+            in.leave();
+            return Collections.unmodifiableMap(map);
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.earshot.specs.sampling;
 
 import dev.earshot.specs.lockstep.Trace;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,5 +49,33 @@ public record Sample(
         reached = Set.copyOf(reached);
         unreached = List.copyOf(unreached);
         terminations = List.copyOf(terminations);
+    }
+
+    /** What these runs, in which no claim was false, and the following ones show together. */
+    public Sample then(Sample later) {
+        Map<String, Long> sums = new LinkedHashMap<>(held);
+        later.held.forEach((claim, count) -> sums.merge(claim, count, Long::sum));
+        Set<String> either = new HashSet<>(reached);
+        either.addAll(later.reached);
+        List<Exercised> both = new ArrayList<>();
+        for (int i = 0; i < terminations.size(); i++) {
+            Exercised one = terminations.get(i);
+            Exercised other = later.terminations.get(i);
+            both.add(new Exercised(
+                    one.name,
+                    one.times + other.times,
+                    one.notStarted + other.notStarted,
+                    one.notFound + other.notFound,
+                    other.obstacle.or(one::obstacle)));
+        }
+        return new Sample(
+                n,
+                runs + later.runs,
+                rounds + later.rounds,
+                later.failure,
+                sums,
+                either,
+                unreached.stream().filter(later.unreached::contains).toList(),
+                both);
     }
 }

@@ -118,6 +118,15 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** The same; the observer sees each run at the start of each round, and must not change it. */
     public Sample sample(IntPredicate progress, Consumer<Lockstep<P>> observer) {
+        return sample(0, progress, observer);
+    }
+
+    /** Makes the runs that follow so many others of the same seed; {@link Sample#then} joins such parts. */
+    public Sample sampleFrom(int first) {
+        return sample(first, done -> true, run -> {});
+    }
+
+    private Sample sample(int first, IntPredicate progress, Consumer<Lockstep<P>> observer) {
         List<Object> domain = protocol.inputs().domain(values, n);
         List<Assumption<P>> given =
                 under.map(Sampler::assumed).orElse(protocol.spec().assumptions());
@@ -128,6 +137,9 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         Optional<Alterations<P>> alterations =
                 protocol.isAltered() ? Optional.of(new Alterations<>(protocol, n, domain)) : Optional.empty();
         SplittableRandom root = new SplittableRandom(seed);
+        for (int skipped = 0; skipped < first; skipped++) {
+            root.split();
+        }
         long done = 0;
         int run = 0;
         Optional<Trace> failure = Optional.empty();
@@ -135,8 +147,9 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         while (run < runs && failure.isEmpty() && more) {
             SampledRun<P> it =
                     new SampledRun<>(protocol, n, domain, claims, source, alterations, root.split(), observer);
-            Optional<Exercise<P>> exercise =
-                    exercises.isEmpty() ? Optional.empty() : Optional.of(exercises.get(run % exercises.size()));
+            Optional<Exercise<P>> exercise = exercises.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(exercises.get((first + run) % exercises.size()));
             failure = it.run(rounds, exercise);
             done += it.rounds();
             run++;

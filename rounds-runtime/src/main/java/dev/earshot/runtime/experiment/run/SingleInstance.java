@@ -3,12 +3,16 @@ package dev.earshot.runtime.experiment.run;
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.experiment.Parameters;
 import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.sim.Episode;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StateFields;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -62,5 +66,33 @@ public record SingleInstance<P extends RoundProcess<?, ?>>(Episode<P> episode, l
                     rounds, episode.result(p).map(result -> result.round() + 1).orElse(0));
         }
         return rounds;
+    }
+
+    /** Whether a claim was false, or the code of a round threw. */
+    public boolean isFailing() {
+        return episode.broken().isPresent() || episode.failure().isPresent();
+    }
+
+    /**
+     * What is added up of many runs.
+     *
+     * @param decided the different results as a text; empty if it is undecided or failing
+     */
+    public record Brief(
+            Optional<String> decided, long last, int rounds, long messages, Looked looked, boolean brokeAssumption) {}
+
+    /** That of this one. */
+    public Brief brief() {
+        TreeSet<String> values = new TreeSet<>();
+        for (int p = 0; p < episode.inputs().size(); p++) {
+            episode.result(p).ifPresent(result -> values.add(StateFields.show(result.value())));
+        }
+        return new Brief(
+                isDecided() && !isFailing() ? Optional.of(String.join(" and ", values)) : Optional.empty(),
+                last(),
+                rounds(),
+                messages,
+                episode.looked(),
+                episode.brokenAssumption().isPresent());
     }
 }

@@ -255,7 +255,7 @@ public final class Sweep {
     }
 
     /** The simulated run of the setting with this seed. */
-    static Measurements simulated(Setting setting, long seed) {
+    public static Measurements simulated(Setting setting, long seed) {
         return new SimulatedRun<>(setting.protocol(), setting.parameters(), seed, null).run();
     }
 

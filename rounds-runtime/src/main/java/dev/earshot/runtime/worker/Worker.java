@@ -1,4 +1,4 @@
-package dev.earshot.runtime.experiment.run;
+package dev.earshot.runtime.worker;
 
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.codec.Codec;
@@ -12,7 +12,6 @@ import dev.earshot.runtime.wire.Connection;
 import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -22,12 +21,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
-/** Makes simulated runs for sweeps on other machines. It listens where a member of the group would listen for clients. */
+/** Makes simulated and sampled runs for commands on other machines. It listens where a member of the group would listen for clients. */
 public final class Worker implements AutoCloseable {
-    /** A run that is to be made. */
-    record Job(SettingText setting, long seed) {}
+    /** What is to be done. */
+    record Job(SettingText setting, Work work) {}
 
     /** What a worker says. */
     sealed interface Word {}
@@ -35,8 +33,8 @@ public final class Worker implements AutoCloseable {
     /** It is there, and makes so many runs at a time. */
     record Alive(int threads) implements Word {}
 
-    /** The value of every metric; none if the run threw. */
-    record Measured(List<Double> values) implements Word {}
+    /** The bytes of a result follow; none if the work threw. */
+    record Done() implements Word {}
 
     /** It has not the classes or files of the experiment. */
     record Unfit(String why) implements Word {}
@@ -44,10 +42,13 @@ public final class Worker implements AutoCloseable {
     static final Codec<Job> JOBS = Codec.of(Job.class);
     static final Codec<Word> WORDS = Codec.of(Word.class);
 
+    /** Whoever asked makes a result with more bytes itself. */
+    private static final int LARGEST = 1 << 20;
+
     private final Models models;
     private final int threads;
     private final ExecutorService pool;
-    private final AtomicLong runs = new AtomicLong();
+    private final AtomicLong jobs = new AtomicLong();
     private final ClientPort port;
 
     /**
@@ -67,7 +68,7 @@ public final class Worker implements AutoCloseable {
 
     static String greeting(GroupConfig config) {
         return "a worker of '" + config.name() + "' (Earshot "
-                + CodeIdentity.ofEarshot(SimulatedRun.class).substring(0, 16) + ")";
+                + CodeIdentity.ofEarshot(Work.class).substring(0, 16) + ")";
     }
 
     private void serve(Connection sweep) throws IOException {
@@ -79,28 +80,31 @@ public final class Worker implements AutoCloseable {
             try {
                 setting = job.setting().equals(last) ? setting : job.setting().read(models);
                 last = job.setting();
-                say(sweep, run(sweep, setting, job.seed()));
+                byte[] result = run(sweep, setting, job.work());
+                jobs.incrementAndGet();
+                sweep.send(out -> {
+                    WORDS.write(new Done(), out);
+                    out.writeBytes(result.length > LARGEST ? new byte[0] : result);
+                });
+                sweep.flush();
             } catch (BadExperimentException e) {
                 say(sweep, new Unfit(String.join("; ", e.problems())));
             }
         }
     }
 
-    private Word run(Connection sweep, Setting setting, long seed) throws IOException {
+    private byte[] run(Connection sweep, Setting setting, Work work) throws IOException {
         try {
-            Future<Measurements> run = pool.submit(() -> Sweep.simulated(setting, seed));
+            Future<byte[]> run = pool.submit(() -> work.run(setting));
             while (true) {
                 try {
-                    Measurements measured = run.get(1, TimeUnit.SECONDS);
-                    runs.incrementAndGet();
-                    return new Measured(
-                            Stream.of(Metric.values()).map(measured::get).toList());
+                    return run.get(1, TimeUnit.SECONDS);
                 } catch (TimeoutException e) {
                     say(sweep, new Alive(threads));
                 }
             }
         } catch (ExecutionException e) {
-            return new Measured(List.of());
+            return new byte[0];
         } catch (InterruptedException | RejectedExecutionException e) {
             throw new IOException("the worker stops", e);
         }
@@ -111,9 +115,9 @@ public final class Worker implements AutoCloseable {
         sweep.flush();
     }
 
-    /** How many runs it has made. */
-    public long runs() {
-        return runs.get();
+    /** How many jobs it has done: runs of experiments, or stretches of other runs. */
+    public long jobs() {
+        return jobs.get();
     }
 
     /** Hangs up; sweeps give its runs to others. */

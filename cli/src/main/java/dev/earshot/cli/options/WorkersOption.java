@@ -1,0 +1,33 @@
+package dev.earshot.cli.options;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.tls.Tls;
+import dev.earshot.runtime.worker.RemoteWorkers;
+import java.nio.file.Path;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Which machines make the runs. */
+public final class WorkersOption {
+    @Option(
+            names = "--workers",
+            paramLabel = "GROUP",
+            description =
+                    "Have the runs made by the workers at the addresses in this file, unless they are in real time. Results do not depend on it.")
+    Path file;
+
+    @Mixin
+    InsecureOption insecure;
+
+    /** Whether there are workers. */
+    public boolean isGiven() {
+        return file != null;
+    }
+
+    /** Connects to them. */
+    public RemoteWorkers connect(Console console) {
+        GroupConfig group = GroupConfig.read(console.resolve(file));
+        return new RemoteWorkers(group, group.tls(Tls.CLIENT, insecure.allowed, notice -> {}));
+    }
+}
