@@ -65,13 +65,11 @@ public final class PhaseKing extends CoordinatedProcess<Boolean, Boolean> {
         }
     }
 
-    /** Who is not firm follows the king. */
-    final class King extends FromCoordinator<Boolean> {
+    /** Who is not firm follows the king. Unlike in the source the others send too, unread: on a network, who is silent counts as faulty. */
+    final class King extends Round<Boolean> {
         @Override
         public void send(Outbox<Boolean> out) {
-            if (id() == coord()) {
-                out.broadcast(x);
-            }
+            out.broadcast(x);
         }
 
         @Override
