@@ -75,7 +75,7 @@ class AlteredMessagesTest {
                     .isEqualTo(
                             "error: AlteredVote assumes how messages are altered on their way, and here all arrive as"
                                     + " they were sent, so that a run would say nothing of what the algorithm is made for; try it"
-                                    + " with altered messages: earshot sample, earshot explore\n");
+                                    + " with altered messages: an adversary such as liars(p0), earshot sample, earshot explore\n");
             assertThat(ran.exit()).isEqualTo(3);
         }
         Ran experiment = earshot(
@@ -90,5 +90,38 @@ class AlteredMessagesTest {
                 "synchrony=acknowledged");
         assertThat(experiment.both()).contains("AlteredVote assumes how messages are altered on their way");
         assertThat(experiment.exit()).isEqualTo(3);
+    }
+
+    @Test
+    void one_liar_breaks_what_tolerates_none_by_a_run_that_is_replayed() {
+        String[] lying = {
+            "--synchronous", "--adversary", "liars(p0)", "--runs", "300", "--loss", "0.2", "--record", "lied.json"
+        };
+        assertThat(vote("simulate", 1, 1, lying).out()).contains("refuted=0").doesNotContain("decided=0 undecided");
+
+        Ran ran = vote("simulate", 1, 0, lying);
+
+        assertThat(ran.exit()).isOne();
+        assertThat(earshot("replay", "lied.json", "--classpath", classes).out())
+                .contains("altered {p0: ", "refuted=1", "same=true");
+    }
+
+    @Test
+    void lies_are_recorded_as_they_were_used_where_copies_differ() {
+        for (String command : new String[] {"run --instances", "simulate --runs"}) {
+            Ran ran = earshot((command
+                            + " 50 PhaseKing --n 5 --synchronous --adversary liars(p0) --duplication 0.5 --delay uniform(1ms,5ms) --timeout 10s --catch-up never --record lied.json")
+                    .split(" "));
+
+            assertThat(ran.both()).contains("decided=50 undecided=0 refuted=0");
+            assertThat(earshot("replay", "lied.json").out()).contains("same=true");
+        }
+    }
+
+    @Test
+    void nobody_lies_to_an_algorithm_that_claims_nothing_of_that() {
+        assertThat(earshot("simulate", "LastVoting", "--n", "3", "--adversary", "liars(p0)")
+                        .err())
+                .contains("LastVoting claims nothing of runs in which messages are altered");
     }
 }

@@ -39,16 +39,16 @@ public final class Assumed {
     }
 
     /**
-     * Demands that an algorithm is not made for messages that are altered, where none is.
+     * Demands that one of the adversaries lies, if the algorithm is made for altered messages.
      *
-     * @throws InputException if it is
+     * @throws InputException if none does
      */
-    public static void refuseAltered(Protocol<?> algorithm) {
-        if (algorithm.isAltered()) {
+    public static void requireLiars(Protocol<?> algorithm, List<String> adversaries) {
+        if (algorithm.isAltered() && adversaries.stream().noneMatch(it -> it.startsWith("liars"))) {
             throw new InputException(
                     algorithm.name() + " assumes how messages are altered on their way, and here all arrive as"
                             + " they were sent, so that a run would say nothing of what the algorithm is made for; try it"
-                            + " with altered messages: earshot sample, earshot explore");
+                            + " with altered messages: an adversary such as liars(p0), earshot sample, earshot explore");
         }
     }
 

@@ -39,6 +39,8 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
     /** What made a synchronous algorithm fail in a run on Akka, if it was no fault of its own; else nothing. */
     public String late() {
         return protocol.spec().synchrony() == Spec.Synchrony.SYNCHRONOUS
+                        && trace.schedule().rounds().stream()
+                                .allMatch(round -> round.altered().isEmpty())
                         && Assumed.broken(protocol, trace.schedule()).isPresent()
                 ? "  late:    who was not heard of had crashed, or its message was lost or came after the time of the round,"
                         + " as where a JVM is cold or a machine busy; try a longer timeout\n"

@@ -20,6 +20,7 @@ import dev.earshot.cli.report.Format;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Entry;
 import dev.earshot.runtime.experiment.Experiment;
+import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Models;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.file.ExperimentFile;
@@ -101,6 +102,10 @@ public final class ExperimentCommand extends Question {
     @Override
     protected Answer answer(Console console) throws Exception {
         Experiment experiment = read(console);
+        experiment
+                .settings()
+                .forEach(setting -> Assumed.requireLiars(
+                        setting.protocol(), experiment.axes().get(Key.ADVERSARY)));
         Path relative = folder != null
                 ? folder
                 : Path.of("target", "earshot", experiment.name().replaceAll("[^\\w-]+", "-"));
@@ -174,9 +179,8 @@ public final class ExperimentCommand extends Question {
         }
         try {
             Class<?> type = Protocols.find(name, classes);
-            Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).values(type, n), n);
-            Assumed.refuseAltered(protocol);
-            return protocol;
+            return Protocols.make(type, new ParameterOption(parameters).values(type, n), n);
+
         } catch (InputException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -93,7 +93,7 @@ public final class RunCommand extends Question {
     @Override
     protected Answer answer(Console console) throws Exception {
         Protocol<?> algorithm = protocol.load(console, group.n);
-        Assumed.refuseAltered(algorithm);
+        Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);
         RunFiles.takeIfNamed(console, options.folder);
         return run(

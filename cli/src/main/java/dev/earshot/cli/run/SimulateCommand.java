@@ -79,7 +79,7 @@ public final class SimulateCommand extends Question {
                     + Long.MAX_VALUE + "; begin with a smaller one");
         }
         Protocol<?> algorithm = protocol.load(console, group.n);
-        Assumed.refuseAltered(algorithm);
+        Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);
         RunFiles.takeIfNamed(console, options.folder);
         return answer(

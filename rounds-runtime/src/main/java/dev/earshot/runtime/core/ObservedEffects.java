@@ -52,6 +52,7 @@ final class ObservedEffects<P extends RoundProcess<?, ?>> implements Effects {
 
     @Override
     public void roundClosed(int round, Cause cause) {
+        machine.tellAltered(round, observer);
         observer.closed(self, round, machine.heard(), cause, machine.process());
         effects.roundClosed(round, cause);
     }
@@ -75,6 +76,9 @@ final class ObservedEffects<P extends RoundProcess<?, ?>> implements Effects {
 
     @Override
     public void failed(ProcessFailure failure) {
+        if (failure.isInLockstep()) {
+            machine.tellAltered(machine.round(), observer);
+        }
         observer.failed(self, machine.round(), machine.heard(), failure);
         effects.failed(failure);
     }

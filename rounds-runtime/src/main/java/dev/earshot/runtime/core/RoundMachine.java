@@ -1,8 +1,13 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Content;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * One process of one instance. It is told what happens and says what is to be done; it owns no clock, thread, socket or
@@ -39,6 +44,8 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
         TIMED_OUT
     }
 
+    private record Original(int round, Pid sender) {}
+
     private final ProcessContext<P> context;
     private final Effects effects;
     private final ProcessHost<P> host;
@@ -47,6 +54,9 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
     private final SeededCoins coins;
     private final int n;
     private final int self;
+
+    /** What was sent, of messages of which a copy was altered; null while there is none. */
+    private Map<Original, Object> originals;
 
     RoundMachine(ProcessContext<P> context, Effects effects, SeededCoins.Listener tosses) {
         this.context = context;
@@ -127,6 +137,26 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
             return;
         }
         on(Trigger.RECEIVED, from, round, progress, payload);
+    }
+
+    /** The message that comes next was altered on its way, and was sent like this. Only an observer learns of that. */
+    public void wasSent(int from, int round, Object original) {
+        originals = originals == null ? new HashMap<>() : originals;
+        originals.put(new Original(round, Pid.of(from)), original);
+    }
+
+    /** Tells which messages in the mailbox of the round, which has just ended, are not what was sent. */
+    void tellAltered(int round, RunObserver<?> observer) {
+        if (originals == null) {
+            return;
+        }
+        for (Pid sender : heard()) {
+            Object sent = originals.get(new Original(round, sender));
+            if (sent != null && !Content.same(sent, rounds.messageOf(sender))) {
+                observer.altered(round, new HeardOfSets.Altered(context.self, sender, rounds.messageOf(sender)));
+            }
+        }
+        originals.keySet().removeIf(it -> it.round() <= round);
     }
 
     private boolean isFromOther(int from) {

@@ -2,6 +2,7 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Outbox.Outgoing;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
@@ -100,6 +101,10 @@ final class Rounds<P extends RoundProcess<?, ?>> {
     /** Whether the process has put out its result. */
     boolean hasOutput() {
         return afterwards.hasBegun();
+    }
+
+    Object messageOf(Pid sender) {
+        return inbox.mailbox().from(sender);
     }
 
     PidSet heard() {

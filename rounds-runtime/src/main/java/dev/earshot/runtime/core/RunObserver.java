@@ -1,5 +1,6 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -16,6 +17,9 @@ public interface RunObserver<P extends RoundProcess<?, ?>> {
 
     /** The process is back after a crash, at the start of this round. What it had done from there on is undone. */
     default void resumed(Pid p, int round, P process) {}
+
+    /** A process has used an altered message in the round; that it closed the round, or failed in it, is told next. */
+    default void altered(int round, HeardOfSets.Altered message) {}
 
     /** The process tossed a coin. */
     default void tossed(Pid p, int round, boolean outcome) {}
@@ -51,6 +55,12 @@ public interface RunObserver<P extends RoundProcess<?, ?>> {
             public void resumed(Pid p, int round, P process) {
                 first.resumed(p, round, process);
                 second.resumed(p, round, process);
+            }
+
+            @Override
+            public void altered(int round, HeardOfSets.Altered message) {
+                first.altered(round, message);
+                second.altered(round, message);
             }
 
             @Override

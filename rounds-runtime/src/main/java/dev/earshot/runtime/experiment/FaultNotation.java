@@ -3,12 +3,14 @@ package dev.earshot.runtime.experiment;
 import dev.earshot.runtime.faults.Adversary;
 import dev.earshot.runtime.faults.Capacity;
 import dev.earshot.runtime.faults.Incident;
+import dev.earshot.runtime.faults.Lies;
 import dev.earshot.runtime.faults.Loss;
 import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
 import dev.earshot.runtime.notation.Call;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,11 +76,19 @@ final class FaultNotation {
         throw new IllegalArgumentException("'" + text + "' is no rate above 0, as in 100/s");
     }
 
-    static Adversary adversary(String text) {
+    static Adversary adversary(String text, Protocol<?> protocol, int n) {
         Call call = Call.of(text);
         int values = call.values().size();
         if (text.equals("none")) {
             return Adversary.NONE;
+        } else if (call.name().equals("liars") && (values == 1 || values == 2)) {
+            PidSet liars = PidSet.empty();
+            for (String name : call.values().get(0).split("\\s+")) {
+                liars = name.equals("all") ? PidSet.all(n) : liars.with(Pid.of(process(name, n, "process")));
+            }
+            double probability = values == 1 ? 1 : probability(call.value(1, "probability"));
+            // an algorithm that is missing has its own complaint
+            return protocol == null ? Adversary.NONE : new Adversary(0, 0, Lies.of(protocol, n, liars, probability));
         } else if (call.name().equals("coordinator") && (values == 1 || values == 2)) {
             int phases = values == 1 ? Integer.MAX_VALUE : Call.count(call.value(1, "phases"), 1);
             return call.values().get(0).equals("cut")

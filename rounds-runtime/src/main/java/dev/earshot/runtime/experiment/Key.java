@@ -33,13 +33,13 @@ public enum Key {
             "How many messages a link carries",
             "unlimited",
             "unlimited, messages a second such as 1000/s, or link(1000/s, queue 50)"),
-    /** Who turns against coordinators. */
+    /** Who turns against coordinators, or lies. */
     ADVERSARY(
             "adversary",
-            "Who turns against coordinators",
+            "Who turns against coordinators, or lies",
             "none",
             "none, coordinator(cut), coordinator(delay 50ms), or either in the first phases only, as in"
-                    + " coordinator(cut, phases 3)"),
+                    + " coordinator(cut, phases 3); liars(p0 p1), or liars(all, probability 0.1)"),
     /** Who reaches whom, and when. */
     PARTITION(
             "partition",

@@ -119,6 +119,7 @@ public record Parameters(
         private final Map<Key, String> texts;
         private final ProtocolSource protocols;
         private final Models models;
+        private Protocol<?> protocol;
         /** What is wrong, by the key whose value is to blame. */
         final Map<Key, String> problems = new LinkedHashMap<>();
 
@@ -144,7 +145,7 @@ public record Parameters(
         /** The setting; null if there are problems. */
         Parameters parameters() {
             Integer n = read(Key.N, text -> Call.count(text, 1));
-            Protocol<?> protocol = n == null ? null : read(Key.PROTOCOL, text -> protocols.find(text, n));
+            protocol = n == null ? null : read(Key.PROTOCOL, text -> protocols.find(text, n));
             // with a wrong n all else is still looked at
             int group = n == null ? MANY : n;
             Network network = network(group, Key.DELAY, Key.LOSS);
@@ -185,7 +186,7 @@ public record Parameters(
             Double duplication = read(Key.DUPLICATION, FaultNotation::probability);
             String order = read(Key.ORDER, text -> oneOf(text, "any", "fifo"));
             Capacity capacity = read(Key.BANDWIDTH, FaultNotation::capacity);
-            Adversary adversary = read(Key.ADVERSARY, FaultNotation::adversary);
+            Adversary adversary = read(Key.ADVERSARY, text -> FaultNotation.adversary(text, protocol, n));
             return problems.isEmpty()
                     ? new Network(links, loss, duplication, capacity, order.equals("fifo"), adversary)
                     : null;
@@ -206,7 +207,7 @@ public record Parameters(
             return problems.isEmpty() ? computing.and(clocks).and(start) : null;
         }
 
-        /** After the change nobody turns against coordinators. */
+        /** After the change there is no adversary. */
         private Plan change(int n, Network before) {
             boolean sameDelay = texts.get(Key.LATER_DELAY).equals("same");
             boolean sameLoss = texts.get(Key.LATER_LOSS).equals("same");

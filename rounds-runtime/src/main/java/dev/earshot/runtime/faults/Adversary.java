@@ -8,8 +8,9 @@ package dev.earshot.runtime.faults;
  *
  * @param delay nanoseconds that such messages take longer; {@link Faults.Sender#LOST} if they are lost; 0 for nobody
  * @param phases in so many phases of each instance, from the first on
+ * @param lies what it makes of messages, in all phases
  */
-public record Adversary(long delay, int phases) {
+public record Adversary(long delay, int phases, Lies lies) {
     /** There is none. */
     public static final Adversary NONE = new Adversary(0, 0);
 
@@ -19,6 +20,11 @@ public record Adversary(long delay, int phases) {
             throw new IllegalArgumentException(
                     "an adversary that delays by " + delay + " ns in " + phases + " phases; neither is negative");
         }
+    }
+
+    /** One that alters nothing. */
+    public Adversary(long delay, int phases) {
+        this(delay, phases, Lies.NONE);
     }
 
     /** Cuts coordinators off in so many phases. */

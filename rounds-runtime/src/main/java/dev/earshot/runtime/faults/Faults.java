@@ -194,6 +194,11 @@ public final class Faults {
             return probability > 0 && random.nextDouble() < probability;
         }
 
+        /** What arrives at this process of a message of the round. */
+        public Object arriving(int sender, int round, Object sent) {
+            return faults.conditions.network.adversary().lies().arriving(sender, round, sent, random);
+        }
+
         /** Whether the message is sent once more. */
         public boolean repeats() {
             double repetition = faults.conditions.network.duplication();

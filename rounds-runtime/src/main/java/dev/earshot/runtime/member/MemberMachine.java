@@ -2,6 +2,7 @@ package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.core.Counters;
 import dev.earshot.runtime.core.End;
+import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.Progress;
@@ -52,6 +53,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final MemberOutbox outbox;
     private final Turn<P> turn;
     private final MachinePool<P> machines;
+    private final Faults.Sender faults;
     private final double rate;
     /** How much later than it is told an instance starts here. */
     private final long skew;
@@ -83,6 +85,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         this.context = context;
         this.self = context.self().index();
         this.outbox = new MemberOutbox(context.n(), context.protocol().rounds().size(), faults, transport);
+        this.faults = faults;
         this.rate = faults.rate();
         this.outcomes = new Outcomes<>(self);
         this.turn = new Turn<>(context, rate, outbox, deadlines, done, outcomes, settings);
@@ -200,7 +203,12 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         turn.of(it);
         RoundMachine<P> machine = it.machine;
         if (kind < Batch.PRESENT) {
-            machine.received(from, round, PROGRESS[kind - Batch.ROUND], payload, clock);
+            machine.received(
+                    from,
+                    round,
+                    PROGRESS[kind - Batch.ROUND],
+                    faults.isFaultless() ? payload : arriving(it, from, round, payload),
+                    clock);
         } else if (kind < Batch.DONE) {
             machine.present(from, round, PROGRESS[kind - Batch.PRESENT], clock);
         } else if (kind == Batch.DONE) {
@@ -211,6 +219,14 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             machine.told(from, payload, clock);
         }
         reclaimIfEnded(it);
+    }
+
+    private Object arriving(LiveInstance<P> it, int from, int round, Object sent) {
+        Object arriving = sent == NullMessage.SENT ? sent : faults.arriving(from, round, sent);
+        if (arriving != sent && it.instance.observer() != null) {
+            it.machine.wasSent(from, round, sent);
+        }
+        return arriving;
     }
 
     /** A process that is left alone in an instance gives it up. */

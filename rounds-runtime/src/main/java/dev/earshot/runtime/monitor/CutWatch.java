@@ -59,6 +59,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
     private final Ahead ahead;
     private final Map<RecordedCoins.Toss, Deque<Boolean>> tosses = new HashMap<>();
     private final List<RecordedCoins.Toss> coins = new ArrayList<>();
+    private final Map<Integer, List<HeardOfSets.Altered>> altered = new HashMap<>();
     private final List<HeardOfSets> rounds = new ArrayList<>();
     private boolean begun;
     private boolean over;
@@ -98,6 +99,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
         for (RecordedCoins.Toss toss : record.coins()) {
             watch.tossed(toss.process(), toss.round(), toss.outcome());
         }
+        watch.altered.putAll(record.altered());
         watch.begin();
         for (int p = 0; p < record.n(); p++) {
             Pid pid = Pid.of(p);
@@ -150,6 +152,11 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
                 end(e);
             }
         }
+    }
+
+    @Override
+    public synchronized void altered(int round, HeardOfSets.Altered message) {
+        altered.computeIfAbsent(round, key -> new ArrayList<>()).add(message);
     }
 
     @Override
@@ -217,6 +224,9 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
         while (!over && ahead.isComplete()) {
             Map<Pid, Done> executed = new LinkedHashMap<>();
             HeardOfSets heard = ahead.next(executed);
+            if (altered.containsKey(rounds.size())) {
+                heard = heard.altering(altered.remove(rounds.size()));
+            }
             rounds.add(heard);
             try {
                 cut.step(heard);

@@ -4,6 +4,7 @@ import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -12,7 +13,9 @@ import dev.earshot.specs.lockstep.RecordedCoins;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,6 +27,7 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
     private final Protocol<P> protocol;
     private final List<Object> inputs;
     private final List<RecordedCoins.Toss> coins = new ArrayList<>();
+    private final Map<Integer, List<HeardOfSets.Altered>> altered = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
 
     private static final class Line {
@@ -61,7 +65,14 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
         line.failedOn = null;
         line.failure = null;
         line.end = null;
+        altered.forEach((in, messages) ->
+                messages.removeIf(it -> in >= round && it.receiver().equals(p)));
         coins.removeIf(toss -> toss.process().equals(p) && toss.round() >= round);
+    }
+
+    @Override
+    public synchronized void altered(int round, HeardOfSets.Altered message) {
+        altered.computeIfAbsent(round, key -> new ArrayList<>()).add(message);
     }
 
     @Override
@@ -109,7 +120,8 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
                                 Optional.ofNullable(line.output),
                                 Optional.ofNullable(line.failedOn),
                                 Optional.ofNullable(line.end)))
-                        .toList());
+                        .toList(),
+                altered);
     }
 
     /** What the code of the process threw. */
@@ -120,6 +132,7 @@ public final class Recorder<P extends RoundProcess<?, ?>> implements RunObserver
     /** Tells the observer the whole run, without what crashes have undone. All processes end there. */
     public synchronized void replay(RunObserver<P> observer) {
         P process = protocol.make();
+        altered.forEach((round, messages) -> messages.forEach(it -> observer.altered(round, it)));
         coins.forEach(toss -> observer.tossed(toss.process(), toss.round(), toss.outcome()));
         for (Pid p : PidSet.all(lines.size())) {
             Line line = lines.get(p.index());

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What one instance did, round by round: enough to replay it in lock-step.
@@ -21,13 +22,15 @@ import java.util.Optional;
  * @param inputs the inputs of p0, p1, …
  * @param coins the coin tosses, those of one process in the order made
  * @param processes what p0, p1, … did
+ * @param altered by round, the messages that were used and had not been sent like that
  */
 public record RunRecord(
         String protocol,
         Map<String, Integer> parameters,
         List<Object> inputs,
         List<RecordedCoins.Toss> coins,
-        List<OfProcess> processes) {
+        List<OfProcess> processes,
+        Map<Integer, List<HeardOfSets.Altered>> altered) {
     /** A closed round. */
     public record Closed(PidSet heardOf, Cause cause) {}
 
@@ -67,6 +70,19 @@ public record RunRecord(
         inputs = Collections.unmodifiableList(new ArrayList<>(inputs));
         coins = List.copyOf(coins);
         processes = List.copyOf(processes);
+        Map<Integer, List<HeardOfSets.Altered>> copy = new TreeMap<>(altered);
+        copy.replaceAll((round, messages) -> List.copyOf(messages));
+        altered = Collections.unmodifiableMap(copy);
+    }
+
+    /** Of a run in which no message was altered. */
+    public RunRecord(
+            String protocol,
+            Map<String, Integer> parameters,
+            List<Object> inputs,
+            List<RecordedCoins.Toss> coins,
+            List<OfProcess> processes) {
+        this(protocol, parameters, inputs, coins, processes, Map.of());
     }
 
     /** The number of processes. */
@@ -101,7 +117,7 @@ public record RunRecord(
     public Schedule toSchedule() {
         List<HeardOfSets> sets = new ArrayList<>();
         for (int r = 0; r < rounds(); r++) {
-            sets.add(heardOf(r));
+            sets.add(heardOf(r).altering(altered.getOrDefault(r, List.of())));
         }
         return new Schedule(protocol, parameters, inputs, List.of(), coins, sets);
     }

@@ -3,10 +3,12 @@ package dev.earshot.runtime.experiment.processes;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
+import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -36,6 +38,9 @@ final class History<P extends RoundProcess<?, ?>> {
     /** The state follows. */
     private record Closed(int round, PidSet heardOf, Cause cause) implements Event {}
 
+    /** The message follows. */
+    private record Altered(int round, Pid sender) implements Event {}
+
     /** The value follows. */
     private record Output(int round) implements Event {}
 
@@ -49,12 +54,14 @@ final class History<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final Codec<Object[]> states;
     private final Codec<Object> outputs;
+    private final MessageCodec messages;
     private final ByteWriter turn = new ByteWriter();
     private final ByteWriter entry = new ByteWriter();
     private Traffic written = Traffic.NONE;
 
     History(Protocol<P> protocol) {
         this.protocol = protocol;
+        this.messages = MessageCodec.of(protocol);
         this.states = Codec.ofStates(protocol, Integer.class);
         this.outputs = Codec.ofOutputs(protocol, Integer.class);
     }
@@ -69,6 +76,11 @@ final class History<P extends RoundProcess<?, ?>> {
             @Override
             public void resumed(Pid p, int round, P process) {
                 add(instance, new Entered(round), process, null);
+            }
+
+            @Override
+            public void altered(int round, HeardOfSets.Altered it) {
+                add(instance, new Altered(round, it.sender()), null, it.message());
             }
 
             @Override
@@ -102,6 +114,8 @@ final class History<P extends RoundProcess<?, ?>> {
         EVENTS.write(event, entry);
         if (process != null) {
             states.write(protocol.fields().values(process), entry);
+        } else if (event instanceof Altered it) {
+            messages.write(it.round(), value, entry);
         } else if (value != null) {
             outputs.write(value, entry);
         }
@@ -165,6 +179,8 @@ final class History<P extends RoundProcess<?, ?>> {
         } else if (event instanceof Closed it) {
             protocol.fields().restore(process, states.read(in));
             observer.closed(p, it.round(), it.heardOf(), it.cause(), process);
+        } else if (event instanceof Altered it) {
+            observer.altered(it.round(), new HeardOfSets.Altered(p, it.sender(), messages.read(it.round(), in)));
         } else if (event instanceof Tossed it) {
             observer.tossed(p, it.round(), it.outcome());
         } else if (event instanceof Output it) {

@@ -1,0 +1,53 @@
+package dev.earshot.runtime.faults;
+
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Domains;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.List;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+
+/**
+ * Whose messages are altered, to each receiver differently. What a process sends to itself is not.
+ *
+ * @param probability that a message of a liar is replaced by one that is drawn, which may be the same
+ * @param messages what is drawn from, by the place of the round in its phase
+ */
+public record Lies(PidSet liars, double probability, List<List<Object>> messages) {
+    /** Nobody lies. */
+    public static final Lies NONE = new Lies(PidSet.empty(), 0, List.of());
+
+    /** Checks the probability. */
+    public Lies {
+        Probability.check("lying", probability);
+        messages = List.copyOf(messages);
+    }
+
+    /**
+     * With the messages that can be made up of the algorithm's first n inputs.
+     *
+     * @throws IllegalArgumentException if it assumes that all messages arrive as they were sent, or none can be made up
+     */
+    public static Lies of(Protocol<?> protocol, int n, PidSet liars, double probability) {
+        if (!protocol.isAltered()) {
+            throw new IllegalArgumentException(
+                    protocol.name() + " claims nothing of runs in which messages are altered");
+        }
+        List<Object> inputs = protocol.inputs().domain(Math.max(2, n), n);
+        return new Lies(
+                liars,
+                probability,
+                IntStream.range(0, protocol.rounds().size())
+                        .mapToObj(kind ->
+                                Domains.ofMessages(protocol, kind, n, inputs).values())
+                        .toList());
+    }
+
+    Object arriving(int from, int round, Object sent, RandomGenerator random) {
+        if (!liars.contains(from) || random.nextDouble() >= probability) {
+            return sent;
+        }
+        List<Object> possible = messages.get(round % messages.size());
+        return possible.get(random.nextInt(possible.size()));
+    }
+}
