@@ -111,6 +111,15 @@ final class GroupJournal<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /** Of the results of ended instances; gives how many those were. */
+    int forgetOlderHalf() {
+        int half = (past.size() + 1) / 2;
+        for (int i = 0; i < half; i++) {
+            past.removeFirst();
+        }
+        return half;
+    }
+
     void writeChanges(ByteWriter out) {
         out.writeNumber(changed.size());
         for (Entry entry : changed) {

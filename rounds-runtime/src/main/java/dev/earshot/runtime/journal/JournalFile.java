@@ -26,6 +26,9 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
     /** The first byte of a file; it changes when what follows does. */
     private static final int FORM = 1;
 
+    /** Where a checkpoint has more bytes, old results are forgotten early. */
+    private static final int LARGE = 64 << 20;
+
     private static final Codec<String> TEXT = Codec.of(String.class);
 
     private final Disk disk;
@@ -189,6 +192,18 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
     }
 
     private byte[] checkpoint() {
+        byte[] all = everything();
+        while (all.length > LARGE
+                && groups.values().stream()
+                                .mapToInt(GroupJournal::forgetOlderHalf)
+                                .sum()
+                        > 0) {
+            all = everything();
+        }
+        return all;
+    }
+
+    private byte[] everything() {
         ByteWriter all = new ByteWriter();
         all.writeByte(FORM);
         TEXT.write(owner, all);

@@ -23,7 +23,10 @@ final class SectorLog {
     private static final int FILE_SIZE = 8;
     private static final int START = 12;
     private static final int LENGTH = 16;
-    private static final int HEADER = 20;
+    /** The checksum of the checkpoint, which tells the file from others. */
+    private static final int FILE = 20;
+
+    private static final int HEADER = 24;
 
     private static final int PAYLOAD = SECTOR - HEADER;
     private static final byte[] BLANK = new byte[SECTOR];
@@ -31,13 +34,14 @@ final class SectorLog {
     /** Files grow to this size, unless their checkpoints need more. */
     private static final int USUAL = 8 << 20;
 
-    private static final int LARGEST_CHECKPOINT = 500 << 20;
+    private static final int LARGEST_CHECKPOINT = 680 << 20;
 
     private final Disk disk;
     /** Both 0 until this log has made a file: what it has read may have a torn end, or not be synced. */
     private int size;
 
     private int end;
+    private int identity;
 
     SectorLog(Disk disk) {
         this.disk = disk;
@@ -66,6 +70,9 @@ final class SectorLog {
             }
             if (view.getInt(at) != checksum(file, at) || view.getInt(at + OFFSET) != at) {
                 throw damaged(at, "the checksum of a sector is wrong");
+            }
+            if (view.getInt(at + FILE) != view.getInt(FILE)) {
+                throw damaged(at, "a sector is of another file");
             }
             if (view.getInt(at + FILE_SIZE) != file.length) {
                 throw damaged(
@@ -98,9 +105,12 @@ final class SectorLog {
         byte[] all = checkpoint.get();
         if (all.length > LARGEST_CHECKPOINT) {
             throw new IOException(
-                    "states and results take " + all.length + " bytes, and " + LARGEST_CHECKPOINT + " fit");
+                    "the states of live instances take " + all.length + " bytes, and " + LARGEST_CHECKPOINT + " fit");
         }
         size = Math.max(3 * room(all.length), (int) Math.min(USUAL, 4L * size));
+        CRC32C sum = new CRC32C();
+        sum.update(all);
+        identity = (int) sum.getValue();
         disk.replace(sectors(all, 0), size);
         end = room(all.length);
     }
@@ -114,6 +124,7 @@ final class SectorLog {
         for (int at = 0, from = 0; at < out.capacity(); at += SECTOR, from += PAYLOAD) {
             out.putInt(at + OFFSET, start + at)
                     .putInt(at + FILE_SIZE, size)
+                    .putInt(at + FILE, identity)
                     .putInt(at + START, start)
                     .putInt(at + LENGTH, record.length)
                     .put(at + HEADER, record, from, Math.min(PAYLOAD, record.length - from))

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -107,5 +108,19 @@ class SectorLogTest {
             assertThat(disk.read().orElseThrow()).isEqualTo(twin.read().orElseThrow());
         }
         assertThat(read(twin)).endsWith("record 99").doesNotContain("record 0");
+    }
+
+    @Test
+    void a_sound_sector_of_another_file_is_damage() throws IOException {
+        MemoryDisk disk = new MemoryDisk();
+        MemoryDisk other = new MemoryDisk();
+        written(disk);
+        SectorLog log = new SectorLog(other);
+        append(log, "d".repeat(1500));
+        append(log, "x");
+
+        disk.write(2048, Arrays.copyOfRange(other.read().orElseThrow(), 2048, 2560));
+
+        assertThatThrownBy(() -> read(disk)).hasMessageContaining("at offset 2048: a sector is of another file");
     }
 }
