@@ -2,7 +2,7 @@
 x-earshot: &earshot
   image: eclipse-temurin:17-jre
   working_dir: /group
-  entrypoint: [java, -jar, /earshot/earshot-cli.jar]
+  entrypoint: [java, "-XX:+ExitOnOutOfMemoryError", -jar, /earshot/earshot-cli.jar]
 
 services:
   p0:

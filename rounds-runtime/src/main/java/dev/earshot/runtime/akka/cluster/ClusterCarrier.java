@@ -86,7 +86,8 @@ public final class ClusterCarrier implements Carrier {
         ActorSystemSetup setup =
                 ActorSystemSetup.create(BootstrapSetup.create(all).withClassloader(ActorSystem.class.getClassLoader()));
         if (tls.isPresent()) {
-            setup = setup.withSetup(SSLEngineProviderSetup.create(any -> new MemberEngines(group, tls.get())));
+            setup = setup.withSetup(
+                    SSLEngineProviderSetup.create(any -> new MemberEngines(group, tls.get(), new Handshakes())));
         }
         try {
             ActorSystem<T> created = ActorSystem.create(guardian, SYSTEM, setup);

@@ -9,10 +9,12 @@ import javax.net.ssl.SSLSession;
 import scala.Option;
 
 /** Artery's TLS. Only members get in. What is sent to an address is read only by the process that the file has there. */
-record MemberEngines(GroupConfig group, Tls tls) implements SSLEngineProvider {
+record MemberEngines(GroupConfig group, Tls tls, Handshakes handshakes) implements SSLEngineProvider {
     @Override
     public SSLEngine createServerSSLEngine(String host, int port) {
-        return tls.engine(false, host, port, group.processes());
+        SSLEngine engine = tls.engine(false, host, port, group.processes());
+        handshakes.begun(engine);
+        return engine;
     }
 
     @Override
