@@ -229,11 +229,11 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         return arriving;
     }
 
-    /** A process that is left alone in an instance gives it up. */
+    /** A process gives an instance up when all others have left it; without a result, already when a majority has. */
     private void gone(LiveInstance<P> it, int from) {
         it.gone = it.gone.with(Pid.of(from));
         it.machine.peerDone(from, clock);
-        if (it.gone.size() == context.n() - 1) {
+        if (it.gone.size() == context.n() - 1 || it.result == null && 2 * it.gone.size() > context.n()) {
             it.machine.stop(End.STOPPED);
         }
     }
@@ -397,6 +397,12 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         archive.addTo(all);
         live.values().stream().filter(it -> it.result != null).forEach(it -> all.put(it.number, it.result));
         return all;
+    }
+
+    /** Whether the instance has no result here, and some other process has left it for good. */
+    public boolean isDeserted(long number) {
+        LiveInstance<P> it = live.get(number);
+        return it != null && it.result == null && !it.gone.isEmpty();
     }
 
     /** The machine of a live instance, to be looked at. */

@@ -18,8 +18,10 @@ final class PastResults {
 
     void put(long number, Object result) {
         int place = (int) number & numbers.length - 1;
-        numbers[place] = number;
-        results[place] = result;
+        if (result != null && (results[place] == null || number >= numbers[place])) {
+            numbers[place] = number;
+            results[place] = result;
+        }
     }
 
     /** The result of the instance; null if it is not known any more, or there was none. */

@@ -17,6 +17,8 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
@@ -34,6 +37,12 @@ import java.util.stream.IntStream;
 /** The groups of a member, with who waits for which instance. A group costs nothing until it is used, and no time while it is idle. */
 final class Groups<P extends RoundProcess<?, ?>> {
     private record Name(int group, long instance) {}
+
+    private static final Comparator<Name> IN_ORDER =
+            Comparator.comparingLong(Name::instance).thenComparingInt(Name::group);
+
+    /** After so many nanoseconds a deserted instance gives way to a new one. */
+    private static final long HOPE = TimeUnit.SECONDS.toNanos(2);
 
     /** The results of a group of so many instances are remembered at least. */
     private static final int FEWEST = 64;
@@ -58,6 +67,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private long highest;
     private long now;
     private int live;
+    /** Of the undecided; null if it is not known. */
+    private Name lowest;
 
     /** @param told takes what became of each instance, and how many nanoseconds that took */
     Groups(
@@ -139,7 +150,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
             return;
         }
         boolean over = isAdmitted() && machine(group).hasUsed(instance);
-        if (!over && undecided.size() < config.mostInstances()) {
+        if (!over && hasRoom(name)) {
             it = open(name, input);
             it.ask(asker);
             if (isAdmitted()) {
@@ -160,9 +171,31 @@ final class Groups<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /**
+     * A member that is full must not stay so for ever. Its oldest instance gives way if others have left it. And an instance below all of its
+     * own gets a place of the reserve: members that are full of different instances then meet in the lowest.
+     */
+    private boolean hasRoom(Name name) {
+        if (undecided.size() < config.mostInstances()) {
+            return true;
+        }
+        if (!isAdmitted()) {
+            return false;
+        }
+        Undecided oldest = undecided.values().iterator().next();
+        MemberMachine<P> machine = machines.get(oldest.name.group());
+        if (now - oldest.since > HOPE && machine.isDeserted(oldest.name.instance())) {
+            machine.abandon(oldest.name.instance());
+            return true;
+        }
+        lowest = lowest == null ? Collections.min(undecided.keySet(), IN_ORDER) : lowest;
+        return undecided.size() < 2 * config.mostInstances() && IN_ORDER.compare(name, lowest) < 0;
+    }
+
     private Undecided open(Name name, Object input) {
         Undecided it = new Undecided(name, input);
         undecided.put(name, it);
+        lowest = null;
         return it;
     }
 
@@ -285,6 +318,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
 
         private void reply(Reply.Kind kind, int number, Object value) {
             undecided.remove(name);
+            lowest = null;
             Reply reply = new Reply(name.group(), name.instance(), kind, number, value);
             told.accept(reply, now - since);
             askers.forEach(asker -> asker.accept(reply));

@@ -84,7 +84,9 @@ final class Node<P extends RoundProcess<?, ?>> {
     private final Thread thread = Daemons.named("earshot-member").newThread(this::run);
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
     private final Semaphore intake = new Semaphore(INTAKE);
+    /** Bounds those who wait for an answer. It is wider than the bound on instances, which only the thread can judge. */
     private final Semaphore proposals;
+
     private final Set<CompletableFuture<?>> awaited = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private final AtomicLong refused = new AtomicLong();
@@ -114,7 +116,7 @@ final class Node<P extends RoundProcess<?, ?>> {
         this.config = config;
         this.self = self;
         this.held = held;
-        this.proposals = new Semaphore(config.mostInstances());
+        this.proposals = new Semaphore(3 * config.mostInstances());
         this.notices = new Notices(self, settings.notices);
         this.context = ProcessContext.of(
                 settings.protocol, n, Pid.of(self), settings.policy == null ? config.policy() : settings.policy);

@@ -15,6 +15,9 @@ import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.metrics.Meters;
 import dev.earshot.runtime.wire.Carrier;
+import dev.earshot.runtime.wire.Connection;
+import dev.earshot.runtime.wire.Daemons;
+import dev.earshot.runtime.wire.Endpoint;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Token;
@@ -25,10 +28,12 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,6 +42,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -66,8 +72,12 @@ class MemberTest {
     private final List<String> notices = new CopyOnWriteArrayList<>();
 
     private void file(String more) throws IOException {
+        file(3, more);
+    }
+
+    private void file(int n, String more) throws IOException {
         group = GroupConfig.read(
-                Loopback.write(folder, 3, "policy.timeout = \"backoff(20ms, factor 2, cap 500ms)\"\n" + more));
+                Loopback.write(folder, n, "policy.timeout = \"backoff(20ms, factor 2, cap 500ms)\"\n" + more));
     }
 
     private MemberBuilder<String, String, ToyLastVoting<String>> onCluster() {
@@ -402,6 +412,108 @@ class MemberTest {
         } finally {
             system.terminate();
             get(system.getWhenTerminated());
+        }
+    }
+
+    @Test
+    void two_stragglers_do_not_keep_each_other_in_what_the_majority_has_forgotten() throws Exception {
+        file(5, "results = 64");
+        IntStream.range(0, 3).forEach(p -> start(p, builder(p).firstStart(true)));
+        decide(1, "old");
+        decide(1 + 64, "new");
+        members.keySet().forEach(p -> until(p, it -> it.live() == 0));
+
+        start(3, 4);
+
+        for (CompletionStage<String> late :
+                List.of(members.get(3).propose(1, "late"), members.get(4).propose(1, "late"))) {
+            assertThatThrownBy(() -> get(late)).isInstanceOf(NoResultException.class);
+        }
+    }
+
+    @Test
+    void members_that_are_full_of_different_instances_decide_them_all() throws Exception {
+        file("most-instances = 2");
+        List<CompletionStage<String>> results = new ArrayList<>();
+        Map<Integer, Consumer<byte[]>> deaf = new HashMap<>();
+        for (int p = 0; p < 3; p++) {
+            start(p, builder(p).joining(instance -> "joined"));
+            deaf.put(p, ears.remove(p));
+            results.add(members.get(p).propose(10 * p + 1, "own"));
+            results.add(members.get(p).propose(10 * p + 2, "own"));
+        }
+
+        ears.putAll(deaf);
+
+        assertThat(results).allSatisfy(it -> assertThat(get(it)).isIn("own", "joined"));
+    }
+
+    @Test
+    void an_instance_that_needs_a_member_who_is_barred_from_it_gives_way() throws Exception {
+        file("most-instances = 1\njournal = none");
+        start(0, 1, 2);
+        decide(1, "all");
+        CompletionStage<String> stuck = members.get(0).propose(2, "alone");
+        until(0, it -> it.undecided() == 1);
+        stop(1);
+        start(1);
+
+        until(0, it -> {
+            members.get(0).propose(3, "next");
+            return stuck.toCompletableFuture().isDone();
+        });
+
+        assertThatThrownBy(() -> get(stuck)).isInstanceOf(NoResultException.class);
+    }
+
+    @Test
+    void results_that_would_outgrow_a_checkpoint_are_forgotten_early() throws Exception {
+        file(1, "");
+        start(0);
+        String large = "0".repeat(16_000);
+        for (int from = 1; from < 4500; from += 500) {
+            LongStream.range(from, from + 500)
+                    .mapToObj(i -> members.get(0).propose(i, large))
+                    .toList()
+                    .forEach(MemberTest::get);
+        }
+        stop(0);
+
+        start(0);
+
+        assertThat(get(members.get(0).status()).journalBytes()).isLessThan(64 << 20);
+        assertThat(get(members.get(0).propose(4500, "other"))).isEqualTo(large);
+        assertThatThrownBy(() -> get(members.get(0).propose(1, "other"))).isInstanceOf(NoResultException.class);
+    }
+
+    @Test
+    void strangers_who_say_nothing_are_hung_up_on_and_keep_no_member_out() throws Exception {
+        file(2, "tls {}");
+        group.makeTestCertificates();
+        start(0, onCluster());
+        Endpoint own = group.members().get(0);
+        List<Socket> strangers = new ArrayList<>();
+        CountDownLatch hungUp = new CountDownLatch(100 - 64);
+        try {
+            for (int i = 0; i < 100; i++) {
+                Socket socket = new Socket(own.host(), own.port());
+                strangers.add(socket);
+                Daemons.start("stranger", () -> {
+                    try {
+                        socket.getInputStream().readAllBytes();
+                        hungUp.countDown();
+                    } catch (IOException reset) {
+                        hungUp.countDown();
+                    }
+                });
+            }
+
+            hungUp.await();
+            start(1, onCluster());
+
+            assertThat(decide(1, "a")).startsWith("a");
+        } finally {
+            strangers.forEach(Connection::drop);
         }
     }
 }
