@@ -20,10 +20,14 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -179,6 +183,7 @@ public final class ProposeCommand extends Question {
         final boolean agreement;
         final AtomicInteger compared = new AtomicInteger();
         final AtomicInteger forgotten = new AtomicInteger();
+        final Map<Integer, Integer> silent = new ConcurrentSkipListMap<>();
         long next;
         volatile boolean over;
         volatile Decisions<Object> different;
@@ -200,6 +205,9 @@ public final class ProposeCommand extends Question {
                 forgotten.addAndGet(over ? 0 : 1);
                 throw new CancellationException();
             }
+            IntStream.range(0, outcomes.size())
+                    .filter(p -> outcomes.get(p).value().isEmpty())
+                    .forEach(p -> silent.merge(p, 1, Integer::sum));
             List<Object> told = outcomes.stream()
                     .flatMap(outcome -> outcome.value().stream())
                     .toList();
@@ -216,6 +224,10 @@ public final class ProposeCommand extends Question {
             return (compared.get() == 0
                             ? "it has compared no results"
                             : "several members told the same result in " + Words.count(compared.get(), "instance"))
+                    + silent.entrySet().stream()
+                            .map(it -> "; p" + it.getKey() + " told no result in "
+                                    + Words.count(it.getValue(), "instance"))
+                            .collect(Collectors.joining())
                     + (forgotten.get() == 0
                             ? ""
                             : "; no member that answered remembers a result of "

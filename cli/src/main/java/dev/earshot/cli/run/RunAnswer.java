@@ -120,7 +120,8 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
             if (rounds.getCount() > 0) {
                 lines.add(String.format(
                         Locale.ROOT,
-                        "all had decided after %d to %d rounds, %.2f in the mean",
+                        "%s had decided after %d to %d rounds, %.2f in the mean",
+                        tally.unwatched().isPresent() ? "those who told a result" : "all",
                         rounds.getMin(),
                         rounds.getMax(),
                         rounds.getAverage()));

@@ -132,7 +132,7 @@ public final class ProcessGroup implements AutoCloseable {
         client = Client.connect(
                 config,
                 setting.protocol(),
-                new Client.Settings(Integer.class, PidSet.all(n), 0, setting.limit(), false));
+                new Client.Settings(Integer.class, PidSet.all(n), 0, Duration.ofMillis(Long.MAX_VALUE), false));
         await(() -> client.contacts().stream()
                 .allMatch(contact -> contact.status().map(MemberStatus::isReady).orElse(false)));
     }
