@@ -124,6 +124,7 @@ class ArchitectureTest {
                     "scala..",
                     "org.slf4j..",
                     "javax.net..",
+                    "javax.security..",
                     "com.sun.net.httpserver..",
                     "org.bouncycastle..",
                     "io.micrometer..",

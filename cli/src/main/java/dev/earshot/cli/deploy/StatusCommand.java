@@ -2,15 +2,14 @@ package dev.earshot.cli.deploy;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Table;
-import dev.earshot.cli.options.GroupFileOptions;
+import dev.earshot.cli.options.InsecureOption;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
-import dev.earshot.runtime.client.Client;
+import dev.earshot.runtime.client.Contact;
 import dev.earshot.runtime.wire.MemberStatus;
-import dev.earshot.specs.PidSet;
-import java.time.Duration;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -26,29 +25,21 @@ import picocli.CommandLine.Parameters;
         name = "status",
         description = {"Show how the members of a group are.", "The exit code is 2 unless all are up."})
 public final class StatusCommand extends Question {
-    @Mixin
-    GroupFileOptions file;
+    @Parameters(paramLabel = "GROUP", description = "The file of the group, in HOCON.")
+    Path file;
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "PROTOCOL",
-            description = "The algorithm (default: that of the file).")
-    String protocol;
+    @Mixin
+    InsecureOption insecure;
 
     @Override
-    protected Answer answer(Console console) throws InterruptedException {
-        GroupConfig group = file.read(console);
-        try (Client client = Client.connect(
-                group,
-                file.protocol(console, group, protocol),
-                new Client.Settings(Integer.class, PidSet.all(group.n()), 0, Duration.ZERO, file.insecure.allowed))) {
-            client.refuseMisfit();
-            return answer(group, client.contacts());
-        }
+    protected Answer answer(Console console) {
+        GroupConfig group = GroupConfig.read(console.resolve(file));
+        List<Contact> contacts = Contact.all(group, insecure.allowed);
+        Contact.refuseMisfit(contacts);
+        return answer(group, contacts);
     }
 
-    private static Answer answer(GroupConfig group, List<Client.Contact> contacts) {
+    private static Answer answer(GroupConfig group, List<Contact> contacts) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
                 "process",
@@ -64,7 +55,7 @@ public final class StatusCommand extends Question {
         List<Object> members = new ArrayList<>();
         int up = 0;
         for (int p = 0; p < group.n(); p++) {
-            Client.Contact contact = contacts.get(p);
+            Contact contact = contacts.get(p);
             String state = contact.status()
                     .map(it -> it.admitted() ? "up" : "waiting")
                     .orElse(contact.misfit() ? "refused" : "down");

@@ -28,6 +28,6 @@ public final class WorkersOption {
     /** Connects to them. */
     public RemoteWorkers connect(Console console) {
         GroupConfig group = GroupConfig.read(console.resolve(file));
-        return new RemoteWorkers(group, group.tls(Tls.CLIENT, insecure.allowed, notice -> {}));
+        return new RemoteWorkers(group, group.tls(Tls.CLIENT, insecure.allowed, notice -> {}), console.err()::println);
     }
 }

@@ -11,6 +11,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.client.Client;
+import dev.earshot.runtime.client.Contact;
 import dev.earshot.runtime.notation.Call;
 import dev.earshot.runtime.wire.Endpoint;
 import dev.earshot.specs.Pid;
@@ -113,7 +114,7 @@ public final class ProposeCommand extends Question {
                 group,
                 algorithm,
                 new Client.Settings(Integer.class, members, index, PATIENCE, file.insecure.allowed))) {
-            client.refuseMisfit();
+            Contact.refuseMisfit(client.contacts());
             reportTroubles(console, group, client, members);
             Comparing results =
                     new Comparing(client, algorithm.spec().agreesOnOutput(), from == null ? client.next() : from);
@@ -159,7 +160,7 @@ public final class ProposeCommand extends Question {
     private static void reportTroubles(Console console, GroupConfig group, Client client, PidSet members) {
         List<String> troubles = new ArrayList<>();
         for (Pid p : members) {
-            Client.Contact contact = client.contacts().get(p.index());
+            Contact contact = client.contacts().get(p.index());
             Endpoint where = group.members().get(p.index());
             if (contact.status().isEmpty()) {
                 troubles.add(

@@ -60,8 +60,11 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                     + " had not begun when it ended; try a longer --limit or fewer --instances\n");
         }
         if (begun > tally.decided()) {
-            text.append("  undecided: " + Words.count(begun - tally.decided(), "instance")
-                    + " had no decision of every process in time; try a longer --limit or another --timeout\n");
+            text.append(
+                    "  undecided: " + Words.count(begun - tally.decided(), "instance")
+                            + (tally.unwatched().isPresent()
+                                    ? " had no result; earshot status shows whether members are down or still at work\n"
+                                    : " had no decision of every process in time; try a longer --limit or another --timeout\n"));
         }
         if (tally.isStuck()) {
             text.append("  a process had not come back from its code " + RunCommand.PATIENCE.toSeconds()

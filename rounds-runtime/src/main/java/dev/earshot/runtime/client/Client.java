@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,15 +53,6 @@ public final class Client implements AutoCloseable {
      * @param insecure whether it may go without TLS beyond loopback
      */
     public record Settings(Class<?> values, PidSet through, int group, Duration patience, boolean insecure) {}
-
-    /**
-     * What a client knows of a member.
-     *
-     * @param status its last one, while it is reached
-     * @param trouble otherwise why it is not
-     * @param misfit whether that is more than silence: something is configured wrongly
-     */
-    public record Contact(Optional<MemberStatus> status, String trouble, boolean misfit) {}
 
     private static final class Proposal {
         final CompletableFuture<Decisions<Object>> future = new CompletableFuture<>();
@@ -140,19 +130,6 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * Demands that the client itself is not what does not fit.
-     *
-     * @throws RefusedException if it reaches no member, and some does not fit
-     */
-    public synchronized void refuseMisfit() {
-        if (Stream.of(connections).allMatch(Objects::isNull)) {
-            Stream.of(contacts).filter(Contact::misfit).findFirst().ifPresent(contact -> {
-                throw new RefusedException(contact.trouble());
-            });
-        }
-    }
-
-    /**
      * The instance above all that it has heard of. Two clients may take the same one. Each process then has the input that reached it first,
      * and both clients get the same results.
      */
@@ -214,13 +191,8 @@ public final class Client implements AutoCloseable {
                         in, reply -> replied(p, reply, done), status -> reached(p, connection, status)));
             }
             return;
-        } catch (IOException e) {
-            lost = new Contact(
-                    Optional.empty(),
-                    e.getMessage() == null ? "it has hung up" : e.getMessage().toLowerCase(Locale.ROOT),
-                    false);
-        } catch (RefusedException | MalformedException e) {
-            lost = new Contact(Optional.empty(), e.getMessage(), true);
+        } catch (IOException | RefusedException | MalformedException e) {
+            lost = Contact.lost(e);
         }
         Contact contact = lost;
         settle(done -> {

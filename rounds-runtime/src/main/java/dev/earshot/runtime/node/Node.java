@@ -162,6 +162,11 @@ final class Node<P extends RoundProcess<?, ?>> {
         held.push(this::cancel);
         if (journal.map(it -> it.note().length == 0).orElse(true)) {
             IntStream.range(0, config.n()).forEach(this::compareWith);
+        } else {
+            compareWith(self);
+            Daemons.start(
+                    "earshot-comparing",
+                    () -> IntStream.range(0, config.n()).filter(q -> q != self).forEach(this::warnOf));
         }
         try {
             if (settings.meters != null || own.metricsPort() != 0) {
@@ -199,12 +204,25 @@ final class Node<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /** One that has run starts all the same, since the others may need it. */
+    private void warnOf(int process) {
+        try {
+            compareWith(process);
+        } catch (RefusedException e) {
+            notices.complain("finds that " + e.getMessage());
+        }
+    }
+
     private void recover(JournalFile<P> file) {
         keep(true);
         file.groups().forEach(group -> groups.recover(group, file.recovered(group)));
         if (groups.highest() > 0) {
-            notices.say("has read its journal: instances up to " + groups.highest() + ", of which it goes on with "
-                    + groups.undecided());
+            notices.say("has read its journal: instances up to " + groups.highest() + ", "
+                    + file.groups().stream()
+                            .flatMap(group -> file.recovered(group).live().values().stream())
+                            .filter(it -> it.result() == null)
+                            .count()
+                    + " of them undecided");
         }
     }
 

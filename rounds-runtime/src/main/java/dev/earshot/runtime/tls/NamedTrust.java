@@ -29,6 +29,10 @@ final class NamedTrust extends X509ExtendedTrustManager {
     private void check(X509Certificate[] chain, Check vouched) throws CertificateException {
         try {
             vouched.run();
+            if (expected.isEmpty()) {
+                throw new CertificateException(
+                        "its holder is at an address that the file here does not have; give all members the same file");
+            }
             if (Collections.disjoint(Credentials.names(chain[0]), expected)) {
                 throw new CertificateException(
                         "it names " + Credentials.names(chain[0]) + " and not " + String.join(" or ", expected));
@@ -36,7 +40,7 @@ final class NamedTrust extends X509ExtendedTrustManager {
         } catch (CertificateException e) {
             String why =
                     e.getCause() instanceof CertPathBuilderException ? "it is of another authority" : e.getMessage();
-            refused.accept(why);
+            refused.accept("of " + chain[0].getSubjectX500Principal().getName() + ": " + why);
             throw new CertificateException("its certificate is refused: " + why, e);
         }
     }

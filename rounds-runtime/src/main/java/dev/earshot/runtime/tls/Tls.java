@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -66,7 +67,7 @@ public final class Tls {
             if (!now.equals(content)) {
                 credentials = Credentials.read(files, self);
                 content = now;
-                notices.accept("uses its new TLS files");
+                notices.accept("uses its new TLS files since " + Instant.now());
             }
         } catch (RefusedException e) {
             notices.accept("keeps its old TLS files: " + e.getMessage());
@@ -80,7 +81,7 @@ public final class Tls {
         TrustManager trust = new NamedTrust(
                 own.trust(), holders.stream().map(holder -> name(group, holder)).toList(), why -> {
                     refused.incrementAndGet();
-                    notices.accept("refuses a certificate: " + why);
+                    notices.accept("refuses the certificate " + why);
                 });
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");

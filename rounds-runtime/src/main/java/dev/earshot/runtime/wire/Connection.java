@@ -29,6 +29,7 @@ public final class Connection implements AutoCloseable {
     public static final Duration SILENCE = Duration.ofSeconds(5);
 
     private static final int BUFFER = 1 << 20;
+    private static final int TLS_ALERT = 21;
 
     private final Socket plain;
     private final DataInputStream in;
@@ -56,7 +57,7 @@ public final class Connection implements AutoCloseable {
     }
 
     /**
-     * To a member, which is to greet like this.
+     * To a member, whose greeting is to begin like this.
      *
      * @throws IOException if it does not answer
      * @throws RefusedException if its host is unknown, or if what answers is not that member of that group
@@ -67,6 +68,10 @@ public final class Connection implements AutoCloseable {
         try {
             plain.connect(new InetSocketAddress(where.host(), where.clientPort()), (int) SILENCE.toMillis());
             connection = over(true, where.host(), plain, tls, List.of("p" + process));
+            if (tls.isEmpty()) {
+                // two empty messages, which a member that expects TLS answers with an alert
+                connection.out.write(new byte[2 * Integer.BYTES]);
+            }
             Wire.checkGreeting(greeting, connection.read());
             return connection;
         } catch (IOException | MalformedException e) {
@@ -81,7 +86,7 @@ public final class Connection implements AutoCloseable {
             if (e instanceof MalformedException
                     || e instanceof SSLException && !(e.getCause() instanceof IOException)) {
                 throw new RefusedException(who + " does not fit: " + e.getMessage()
-                        + "; all of a group need the same file, classes, authority and Earshot");
+                        + "; all of a group need the same file, classes, type of values, TLS and Earshot");
             }
             throw e;
         }
@@ -93,16 +98,18 @@ public final class Connection implements AutoCloseable {
      * @throws MalformedException if that is too long
      */
     public ByteReader read() throws IOException {
-        if (current.remaining() > 0) {
-            return current;
+        while (current.remaining() == 0) {
+            int length = in.readInt();
+            if (length < 0 || length > 2 * BUFFER) {
+                throw new MalformedException(
+                        length >>> 24 == TLS_ALERT
+                                ? "it speaks TLS, and the file here has no section tls"
+                                : "it does not speak Earshot's wire");
+            }
+            byte[] bytes = new byte[length];
+            in.readFully(bytes);
+            current = new ByteReader(bytes);
         }
-        int length = in.readInt();
-        if (length < 0 || length > 2 * BUFFER) {
-            throw new MalformedException("it does not speak Earshot's wire");
-        }
-        byte[] bytes = new byte[length];
-        in.readFully(bytes);
-        current = new ByteReader(bytes);
         return current;
     }
 

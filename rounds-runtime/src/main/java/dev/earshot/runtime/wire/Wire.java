@@ -206,9 +206,22 @@ public final class Wire {
     static void checkGreeting(String expected, ByteReader in) {
         checkVersion(in);
         String found = TEXT.read(in);
-        if (!found.equals(expected)) {
+        if (!found.startsWith(expected)) {
             throw new MalformedException("it is " + found + ", and " + expected + " is expected");
         }
+    }
+
+    /** How {@link #owner} begins, whatever the process runs. */
+    public static String owner(int process, String group) {
+        return "p" + process + " of '" + group + "'";
+    }
+
+    /** Reads the answer to a question, where nothing was proposed. */
+    public static MemberStatus readStatus(ByteReader in) {
+        if (in.readByte() != STATUS) {
+            throw new MalformedException("it is no status");
+        }
+        return STATUSES.read(in);
     }
 
     /** A client asks for the status. */

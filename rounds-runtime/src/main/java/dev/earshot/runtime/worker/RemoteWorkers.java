@@ -34,6 +34,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -58,14 +59,16 @@ public final class RemoteWorkers implements Sweep.Simulator, AutoCloseable {
     private final GroupConfig config;
     private final Optional<Tls> tls;
     private final String greeting;
+    private final Consumer<String> notices;
     private final BlockingDeque<Wanted> queue = new LinkedBlockingDeque<>();
     private final Map<Setting, SettingText> texts = new ConcurrentHashMap<>();
     private final ExecutorService lines = Executors.newCachedThreadPool(Daemons.named("earshot-workers"));
     private volatile long lastHeard = System.nanoTime();
     private volatile RefusedException misfit;
 
-    /** Those at the addresses of the group, with what {@link GroupConfig#tls} gives for a client. */
-    public RemoteWorkers(GroupConfig config, Optional<Tls> tls) {
+    /** Those at the addresses of the group, with what {@link GroupConfig#tls} gives for a client. Notices say who is missing. */
+    public RemoteWorkers(GroupConfig config, Optional<Tls> tls, Consumer<String> notices) {
+        this.notices = notices;
         this.config = config;
         this.tls = tls;
         this.greeting = Worker.greeting(config);
@@ -75,6 +78,7 @@ public final class RemoteWorkers implements Sweep.Simulator, AutoCloseable {
     /** One connection, made again whenever it is lost. A worker gets two for each thread, so that it does not wait for the network. */
     private Void line(int worker, int number) throws InterruptedException {
         boolean last = true;
+        int failures = 0;
         while (!lines.isShutdown()) {
             try (Connection connection = Connection.to(worker, config.members().get(worker), tls, greeting)) {
                 if (hear(connection) instanceof Worker.Alive alive
@@ -83,10 +87,15 @@ public final class RemoteWorkers implements Sweep.Simulator, AutoCloseable {
                     last = false;
                     lines.submit(() -> line(worker, number + 1));
                 }
+                failures = 0;
                 while (true) {
                     pull(worker, connection);
                 }
             } catch (IOException | MalformedException e) {
+                // a worker hangs up on a line that is idle, so one failure says nothing
+                if (++failures == 2 && number == 1) {
+                    notices.accept("the worker p" + worker + " does not answer; the others make its runs");
+                }
                 Thread.sleep(250);
             } catch (RefusedException e) {
                 misfit = e;

@@ -10,6 +10,7 @@ import dev.earshot.runtime.akka.cluster.ClusterCarrier;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import dev.earshot.runtime.client.Client;
+import dev.earshot.runtime.client.Contact;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.journal.FileDisk;
 import dev.earshot.runtime.journal.MemoryDisk;
@@ -377,6 +378,9 @@ class MemberTest {
                     .orElseThrow();
 
             assertThat(told).isIn("a", "b", "c").isEqualTo(decide(1, "later"));
+            assertThat(Contact.all(group, false))
+                    .hasSize(3)
+                    .allMatch(it -> it.status().orElseThrow().highest() == 1);
         }
     }
 

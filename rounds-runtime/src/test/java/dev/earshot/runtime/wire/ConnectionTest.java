@@ -112,4 +112,14 @@ class ConnectionTest {
         assertThatThrownBy(() -> tls(new KeyFiles(good.authority(), good.certificate(), foreign.key(), ""), "p0"))
                 .hasMessageContaining("is not that of the certificate");
     }
+
+    @Test
+    void who_comes_without_tls_is_told_so() throws IOException {
+        ClientPort port = new ClientPort(
+                where, Optional.of(tls(files("p0"), "p0")), List.of("client"), "hello", Connection::read);
+        try (port) {
+            assertThatThrownBy(() -> Connection.to(0, where, Optional.empty(), "hello"))
+                    .hasMessageContaining("it speaks TLS, and the file here has no section tls");
+        }
+    }
 }
