@@ -6,6 +6,7 @@ import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Endpoint;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Scanner;
@@ -15,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * One JVM of {@link Clustered}. For each line "instances in-flight" that it reads, it decides so many further instances. Then it prints
- * the frames that it has sent and the bytes of its heap; the latter after a collection if it was asked for no instance.
+ * the frames that it has sent, the bytes of its heap, and the milliseconds of its compiler. Asked for no instance, it collects its garbage.
  */
 final class ClusterProcess {
     private interface Proposing {
@@ -67,7 +68,8 @@ final class ClusterProcess {
             idle.acquire(inFlight);
             last.set(end);
             System.out.println(frames + " "
-                    + (Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()));
+                    + (Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) + " "
+                    + ManagementFactory.getCompilationMXBean().getTotalCompilationTime());
         }
     }
 

@@ -30,10 +30,10 @@ import java.util.stream.Stream;
  * Three JVMs over loopback TCP, beside raw Artery with the same messages and a group in one JVM. Each JVM proposes its own inputs, and CPU
  * time is that of all three. Then what a dead member, idle groups and a recovery cost.
  *
- * <p>Arguments: seconds for each row (3), and what to measure (LastVoting,OneThirdRule,rest).
+ * <p>Arguments: seconds for each row (3), what to measure (LastVoting,OneThirdRule,rest), and how (TCP,TLS,TCP+journal,TLS+journal).
  */
 public final class Clustered {
-    private static final List<Integer> FLIGHTS = List.of(1024, 64, 1);
+    private static final List<Integer> FLIGHTS = List.of(64, 1024, 1);
     private static final String MEMORY = "journal = none\n";
     /** All wait for each other after so many instances, so that none falls behind by more than the others remember. */
     private static final int STRETCH = 8192;
@@ -48,7 +48,7 @@ public final class Clustered {
                 "| algorithm | how | in flight | decisions/s | per CPU-second | of raw Artery, CPU |\n|---|---|--:|--:|--:|--:|");
         for (Algorithm algorithm : Algorithm.values()) {
             if (wanted.contains(algorithm.label)) {
-                table(algorithm, nanos);
+                table(algorithm, nanos, (args.length > 2 ? args[2] : "TCP,TLS,TCP+journal,TLS+journal"));
             }
         }
         if (wanted.contains("rest")) {
@@ -58,17 +58,15 @@ public final class Clustered {
         }
     }
 
-    private static void table(Algorithm algorithm, long nanos) throws IOException {
+    private static void table(Algorithm algorithm, long nanos, String ways) throws IOException {
         Map<Integer, Double> floor = new HashMap<>();
-        for (String how : List.of("raw Artery", "TCP", "TLS", "TCP, journal", "TLS, journal")) {
+        for (String how : ("raw Artery," + ways).split(",")) {
             try (Jvms jvms = new Jvms(
                     algorithm,
                     how.startsWith("raw"),
                     (how.endsWith("journal") ? "" : MEMORY) + (how.startsWith("TLS") ? "tls {}" : ""))) {
-                // three optimising compilers share the cores
-                jvms.run(8, 5 * nanos);
                 for (int inFlight : FLIGHTS) {
-                    jvms.run(inFlight, nanos);
+                    jvms.warmUp(inFlight, nanos);
                     long cpu = jvms.cpu();
                     long start = System.nanoTime();
                     double decisions = 1e9 * jvms.run(inFlight, nanos);
@@ -220,6 +218,19 @@ public final class Clustered {
                 ask(stretch, inFlight);
             }
             return decisions;
+        }
+
+        /** Three optimising compilers share the cores. It runs until that of p0 is mostly idle, or ten times as long as a row. */
+        void warmUp(int inFlight, long nanos) throws IOException {
+            long compiling = ask(1, 1)[2];
+            for (int i = 0; i < 10; i++) {
+                long before = compiling;
+                run(inFlight, nanos);
+                compiling = ask(1, 1)[2];
+                if (TimeUnit.MILLISECONDS.toNanos(compiling - before) < nanos / 5) {
+                    return;
+                }
+            }
         }
 
         long cpu() {

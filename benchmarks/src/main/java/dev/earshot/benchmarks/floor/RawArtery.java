@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** One of three JVMs that send the messages of decisions over Artery TCP, each by itself, and compute nothing. */
+/** One of three JVMs that send the messages of decisions over Artery TCP, each by itself, and compute nothing. Its threads are those of a member. */
 public final class RawArtery {
     private static final int ROUNDS = 4;
 
@@ -34,9 +34,12 @@ public final class RawArtery {
         this.shape = shape;
         this.self = self;
         Config config = ConfigFactory.parseString(
-                "akka.actor.provider = remote\nakka.remote.artery { advanced.inbound-lanes = 1, canonical.hostname = \"127.0.0.1\", bind.bind-timeout = 60s, canonical.port = "
+                "akka.actor.provider = remote\nakka.remote.artery { advanced.outbound-message-queue-size = 8192, canonical.hostname = \"127.0.0.1\", canonical.port = "
                         + ports.get(self) + "}");
-        this.system = ActorSystem.create(Behaviors.receiveMessage(this::receive), "raw", ConfigFactory.load(config));
+        this.system = ActorSystem.create(
+                Behaviors.receiveMessage(this::receive),
+                "raw",
+                ConfigFactory.load(config.withFallback(ConfigFactory.parseResources("earshot-cluster.conf"))));
         this.all = ports.stream()
                 .map(port -> ActorRefResolver.get(system).resolveActorRef("akka://raw@127.0.0.1:" + port + "/user"))
                 .toList();

@@ -8,7 +8,7 @@ import java.util.Objects;
  *
  * @param mostLive when so many instances are live, those that are done and linger leave, oldest first
  * @param archived the results of so many instances that are over are kept for those that come too late
- * @param noticeNanos so long after its result the others are told that it is done, unless the instance is over by then
+ * @param noticeNanos at most so long after its result the others are told that it is done, unless the instance is over by then
  * @param seed of all coin tosses
  * @param journal what it does not forget
  * @param joining which instances it joins when it hears of them

@@ -19,6 +19,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private final Outcomes<P> outcomes;
     private final Journal<? super P> journal;
     private final long noticeNanos;
+    private final boolean alone;
     private LiveInstance<P> current;
     private long now;
 
@@ -39,6 +40,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         this.done = done;
         this.outcomes = outcomes;
         this.journal = settings.journal();
+        this.alone = settings.alone();
         this.noticeNanos = settings.noticeNanos();
     }
 
@@ -101,7 +103,8 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
         current.result = value;
         journal.result(current.number, round, value);
         outcomes.output(current.instance, round, value);
-        done.add(current, now + noticeNanos);
+        // between machines each frame costs, so notices fall due together
+        done.add(current, now + noticeNanos - (alone ? Math.floorMod(now, noticeNanos) : 0));
     }
 
     @Override

@@ -41,6 +41,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private static final Comparator<Name> IN_ORDER =
             Comparator.comparingLong(Name::instance).thenComparingInt(Name::group);
 
+    private static final long NOTICE = TimeUnit.MILLISECONDS.toNanos(10);
+
     /** After so many nanoseconds a deserted instance gives way to a new one. */
     private static final long HOPE = TimeUnit.SECONDS.toNanos(2);
 
@@ -112,7 +114,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
                     new MemberSettings<>(
                             share(config, 2 * config.mostInstances()),
                             share(config, config.results()),
-                            MemberSettings.SOON,
+                            NOTICE,
                             seed + group,
                             journals.apply(group),
                             join,
