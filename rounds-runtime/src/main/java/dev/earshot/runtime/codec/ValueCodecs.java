@@ -97,7 +97,11 @@ final class ValueCodecs {
             return number(0, 0, it -> 0, it -> null);
         }
         if (raw == BigInteger.class) {
-            return new Big();
+            return new Raw(
+                    it -> ((BigInteger) it).toByteArray(), it -> it.length == 0 ? BigInteger.ZERO : new BigInteger(it));
+        }
+        if (raw == Bytes.class) {
+            return new Raw(it -> ((Bytes) it).toArray(), Bytes::of);
         }
         if (raw == String.class) {
             return new Text();
@@ -200,16 +204,15 @@ final class ValueCodecs {
         }
     }
 
-    private record Big() implements ValueCodec {
+    private record Raw(Function<Object, byte[]> bytes, Function<byte[], Object> value) implements ValueCodec {
         @Override
-        public void write(Object value, ByteWriter out) {
-            out.writeBytes(((BigInteger) value).toByteArray());
+        public void write(Object it, ByteWriter out) {
+            out.writeBytes(bytes.apply(it));
         }
 
         @Override
         public Object read(ByteReader in) {
-            byte[] bytes = in.readBytes();
-            return bytes.length == 0 ? BigInteger.ZERO : new BigInteger(bytes);
+            return value.apply(in.readBytes());
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.Bytes;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.faults.Faults;
@@ -27,7 +28,8 @@ class WireTest {
     private static final Protocol<ToyLastVoting<Rich>> PROTOCOL = Protocol.of(() -> new ToyLastVoting<Rich>());
     private static final Token TOKEN = new Token(7, -9);
 
-    record Rich(String text, BigInteger number, PidSet set, Optional<Rich> more) implements Comparable<Rich> {
+    record Rich(String text, Bytes bytes, BigInteger number, PidSet set, Optional<Rich> more)
+            implements Comparable<Rich> {
         @Override
         public int compareTo(Rich other) {
             return text.compareTo(other.text);
@@ -36,9 +38,10 @@ class WireTest {
 
     private static final Rich VALUE = new Rich(
             "a",
+            Bytes.of(new byte[] {0, -1, 127}),
             BigInteger.TEN.pow(25).negate(),
             PidSet.all(3),
-            Optional.of(new Rich("", BigInteger.ZERO, PidSet.empty(), Optional.empty())));
+            Optional.of(new Rich("", Bytes.of(new byte[0]), BigInteger.ZERO, PidSet.empty(), Optional.empty())));
 
     private final Wire wire = new Wire("test", 3, 2, PROTOCOL, Rich.class, false);
 
