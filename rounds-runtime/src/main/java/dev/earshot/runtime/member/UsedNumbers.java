@@ -57,8 +57,10 @@ public final class UsedNumbers {
     }
 
     void addUpTo(long number) {
-        add(number);
-        if (!gaps.isEmpty()) {
+        if (gaps.isEmpty()) {
+            highest = Math.max(highest, number);
+        } else {
+            add(number);
             gaps.headMap(number).clear();
         }
     }
