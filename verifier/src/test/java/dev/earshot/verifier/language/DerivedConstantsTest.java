@@ -15,11 +15,12 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class DerivedConstantsTest {
     /** With f = 3000 the limit wraps around to a negative number. */
-    static final class Scaled extends RoundProcess<Void, Boolean> {
+    static class Scaled extends RoundProcess<Void, Boolean> {
         @Parameter("the factor")
         final int f;
 
@@ -57,8 +58,38 @@ class DerivedConstantsTest {
         }
     }
 
+    /** The same where assertions are switched off; else it cannot be made with f = 3000. */
+    static final class Asserted extends Scaled {
+        Asserted(int f) {
+            super(small(f));
+        }
+
+        static int small(int f) {
+            assert f <= 5;
+            return f;
+        }
+    }
+
+    /** Cannot be made with f = 3000. */
+    static final class Guarded extends Scaled {
+        Guarded(int f) {
+            super(small(f));
+        }
+
+        static int small(int f) {
+            if (f > 5) {
+                throw new IllegalArgumentException("too large");
+            }
+            return f;
+        }
+    }
+
     private static int exitCode(Specification<Scaled> premises) {
-        Protocol<Scaled> protocol = Protocol.of(() -> new Scaled(1), spec -> {
+        return exitCode(() -> new Scaled(1), premises);
+    }
+
+    private static <P extends Scaled> int exitCode(Supplier<P> processes, Specification<P> premises) {
+        Protocol<P> protocol = Protocol.of(processes, spec -> {
             premises.specify(spec);
             spec.invariant("never negative", g -> g.none(p -> p.negative));
         });
@@ -83,5 +114,20 @@ class DerivedConstantsTest {
     void a_constraint_that_bounds_the_parameter_first_is_enough() {
         assertThat(exitCode(spec -> spec.constrain("small", p -> p.f >= 0 && p.f <= 9 && p.limit <= 5_000_000)))
                 .isZero();
+    }
+
+    /** If it were read, it would guard the overflow, and be proved from the constraint. */
+    @Test
+    void an_assertion_in_what_the_constructor_calls_is_refused() {
+        assertThat(exitCode(
+                        () -> new Asserted(1), spec -> spec.constrain("small", p -> p.f >= 0 && p.limit <= 5_000_000)))
+                .isEqualTo(3);
+    }
+
+    @Test
+    void a_check_in_what_the_constructor_calls_does_not_hide_the_overflow() {
+        assertThat(exitCode(
+                        () -> new Guarded(1), spec -> spec.constrain("small", p -> p.f >= 0 && p.limit <= 5_000_000)))
+                .isIn(1, 2);
     }
 }
