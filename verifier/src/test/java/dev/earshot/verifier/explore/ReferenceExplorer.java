@@ -9,6 +9,7 @@ import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Domains;
@@ -28,7 +29,7 @@ import java.util.Set;
 
 /**
  * The reference for {@link Explorer}: breadth-first over every heard-of assignment, all (2^n)^n of them in every state, on
- * real processes, without memory of anything but states. For tests and comparisons.
+ * real processes, with no memory from one state to the next but of states. For tests and comparisons.
  *
  * @param <P> the process
  */
@@ -56,7 +57,7 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
         private final int coordinator;
         private final List<List<Object>> locals;
         private final List<List<Object>> initials;
-        private final List<Object> key;
+        private final Object[] key;
         private final int hash;
 
         /** A state that holds this. */
@@ -66,8 +67,15 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
             this.coordinator = coordinator;
             this.locals = locals;
             this.initials = initials;
-            this.key = List.of(round, alive, coordinator, contents(locals), contents(initials));
-            this.hash = key.hashCode();
+            List<Object> parts = new ArrayList<>(List.of(round, alive, coordinator, locals.size()));
+            for (List<Object> local : locals) {
+                parts.addAll(local);
+            }
+            for (List<Object> initial : initials) {
+                parts.addAll(initial);
+            }
+            this.key = Content.keys(parts.toArray()).toArray();
+            this.hash = Arrays.hashCode(key);
         }
 
         /** The number of the round, or its place in the phase. */
@@ -97,7 +105,7 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
 
         @Override
         public boolean equals(Object other) {
-            return other instanceof State state && hash == state.hash && key.equals(state.key);
+            return other instanceof State state && hash == state.hash && Arrays.equals(key, state.key);
         }
 
         @Override
@@ -215,7 +223,7 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
                     setup.protocol().fields().copy(host.process(), hosts.get(p).process());
                     hosts.get(p).moveTo(0);
                 }
-                State state = state(0, (1 << n) - 1, c, null);
+                State state = state(0, (1 << n) - 1, c, locals(), null);
                 if (states.add(state)) {
                     found.add(state);
                     checkState(state, 0);
@@ -239,8 +247,7 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private State state(int round, int alive, int coordinator, List<List<Object>> initials) {
-        List<List<Object>> locals = locals();
+    private State state(int round, int alive, int coordinator, List<List<Object>> locals, List<List<Object>> initials) {
         return new State(
                 keeps.contains(Keeps.ROUND_NUMBER) ? round : round % setup.roundsPerPhase(),
                 keeps.contains(Keeps.ALIVE) ? alive : 0,
@@ -250,9 +257,11 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
     }
 
     private List<List<Object>> locals() {
-        return hosts.stream()
-                .map(host -> Arrays.asList(setup.protocol().fields().values(host.process())))
-                .toList();
+        List<List<Object>> locals = new ArrayList<>(n);
+        for (ProcessHost<P> host : hosts) {
+            locals.add(Arrays.asList(setup.protocol().fields().values(host.process())));
+        }
+        return locals;
     }
 
     private void place(List<List<Object>> locals, int round, List<ProcessHost<P>> into) {
@@ -265,20 +274,27 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
     }
 
     private GlobalState<P> global(List<ProcessHost<P>> of, int round, int alive) {
-        return new GlobalState<>(
-                        of.stream().map(ProcessHost::process).toList(),
-                        setup.roundsPerPhase(),
-                        round,
-                        PidSet.ofBits(alive))
+        List<P> processes = new ArrayList<>(n);
+        for (ProcessHost<P> host : of) {
+            processes.add(host.process());
+        }
+        return new GlobalState<>(processes, setup.roundsPerPhase(), round, PidSet.ofBits(alive))
                 .altering(setup.protocol().isAltered());
     }
 
     private void expand(State state, int depth, List<State> next) {
         Set<State> successors = new HashSet<>();
+        place(state.locals(), state.round(), earlier);
+        if (orders != null) {
+            orders.forget();
+        }
         int[] heard = new int[n];
         do {
-            HeardOfSets sets =
-                    HeardOfSets.of(Arrays.stream(heard).mapToObj(PidSet::ofBits).toList());
+            List<PidSet> each = new ArrayList<>(n);
+            for (int bits : heard) {
+                each.add(PidSet.ofBits(bits));
+            }
+            HeardOfSets sets = HeardOfSets.of(each);
             for (HeardOfSets transmission : transmissions(state, sets)) {
                 expand(state, heard, transmission, depth, successors, next);
             }
@@ -340,10 +356,11 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
                 && !keeps.contains(Keeps.ONE_COORDINATOR)
                 && (round + 1) % setup.roundsPerPhase() == 0;
         coordinated(phase, state.coordinator(), -1);
-        place(state.locals(), round, earlier);
         GlobalState<P> before = global(earlier, round, aliveOf(state)).hearing(sets);
-        if (!setup.assumptions().stream().allMatch(assumption -> assumption.allows(before))) {
-            return;
+        for (Assumption<P> assumption : setup.assumptions()) {
+            if (!assumption.allows(before)) {
+                return;
+            }
         }
         assignments++;
         List<List<List<Object>>> moves =
@@ -358,10 +375,9 @@ public final class ReferenceExplorer<P extends RoundProcess<?, ?>> {
             for (int c = 0; c < (chooses ? n : 1); c++) {
                 int coordinator = chooses ? c : state.coordinator();
                 coordinated(phase, state.coordinator(), chooses ? c : -1);
-                State after = state(round + 1, alive, coordinator, state.initials());
+                State after = state(round + 1, alive, coordinator, move, state.initials());
                 checkStep(before, global(hosts, round + 1, alive), depth);
-                successors.add(after);
-                if (states.add(after)) {
+                if (successors.add(after) && states.add(after)) {
                     next.add(after);
                     checkState(after, depth);
                 }

@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Thrown;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ final class ReferenceOrders<P extends RoundProcess<?, ?>> {
     private final ReferenceExplorer.Script coins = new ReferenceExplorer.Script();
     private final List<int[]> renamings = new ArrayList<>();
     private final List<ProcessHost<P>> hosts = new ArrayList<>();
+    /** In the state at hand, by process and heard-of set, where the process can move. */
+    private final Map<Integer, Collection<List<Object>>> known = new HashMap<>();
+
     private int coordinator;
 
     ReferenceOrders(Protocol<P> protocol, int n) {
@@ -51,6 +55,11 @@ final class ReferenceOrders<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /** To be called before moves from another state are asked for. */
+    void forget() {
+        known.clear();
+    }
+
     /** The local states in which the round can end, for all processes together; null for code that throws. */
     List<List<List<Object>>> moves(int round, int coordinates, List<List<Object>> locals, int[] heard) {
         List<Outgoing<Object>> sent = new ArrayList<>();
@@ -68,7 +77,11 @@ final class ReferenceOrders<P extends RoundProcess<?, ?>> {
         moves.add(List.of());
         for (int p = 0; p < n; p++) {
             List<List<List<Object>>> longer = new ArrayList<>();
-            for (List<Object> outcome : outcomes(p, round, coordinates, locals.get(p), received(sent, heard[p], p))) {
+            int hearing = heard[p] * n + p;
+            if (!known.containsKey(hearing)) {
+                known.put(hearing, outcomes(p, round, coordinates, locals.get(p), received(sent, heard[p], p)));
+            }
+            for (List<Object> outcome : known.get(hearing)) {
                 for (List<List<Object>> move : moves) {
                     longer.add(move == null || outcome == null ? null : with(move, outcome));
                 }
