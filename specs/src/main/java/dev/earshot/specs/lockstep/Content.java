@@ -123,8 +123,27 @@ public final class Content {
         }
     }
 
-    /** An object by its class and the keys of what it holds. */
-    private record Parts(Class<?> type, List<Object> keys) {}
+    /** An object by its class and the keys of what it holds. Spelled out: what records do by method handles is slow at first. */
+    private record Parts(Class<?> type, List<Object> keys) {
+        @Override
+        public boolean equals(Object other) {
+            int size = keys.size();
+            if (!(other instanceof Parts parts) || type != parts.type || size != parts.keys.size()) {
+                return false;
+            }
+            for (int i = 0; i < size; i++) {
+                if (!Objects.equals(keys.get(i), parts.keys.get(i))) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * type.hashCode() + keys.hashCode();
+        }
+    }
 
     /** A floating-point number by its bits. */
     private record Bits(Class<?> type, long bits) {}

@@ -61,7 +61,15 @@ final class StateField {
     }
 
     void set(Object process, Object value) {
-        handle.set(process, value);
+        if (kind == Kind.BOOLEAN && value instanceof Boolean truth) {
+            handle.set(process, truth.booleanValue());
+        } else if (kind == Kind.INT && value instanceof Integer number) {
+            handle.set(process, number.intValue());
+        } else if (kind == Kind.LONG && value instanceof Long number) {
+            handle.set(process, number.longValue());
+        } else {
+            handle.set(process, value);
+        }
     }
 
     void copy(Object from, Object to) {

@@ -7,6 +7,9 @@ import java.util.Set;
 public final class Apply extends Term {
     private final Symbol symbol;
     private final List<Term> arguments;
+    /** The arguments once more: traversals spend their time in the calls of a list otherwise. */
+    private final Term[] parts;
+
     private final Set<Var> free;
     private final Set<Var> bound;
 
@@ -16,6 +19,7 @@ public final class Apply extends Term {
         this.bound = Variables.union(arguments, Term::bound);
         this.symbol = symbol;
         this.arguments = arguments;
+        this.parts = arguments.toArray(new Term[arguments.size()]);
     }
 
     /**
@@ -28,8 +32,8 @@ public final class Apply extends Term {
 
     private static int hash(Symbol symbol, List<Term> arguments) {
         int hash = symbol instanceof Operator operator ? operator.name().hashCode() : symbol.hashCode();
-        for (Term argument : arguments) {
-            hash = hash * 31 + argument.hashCode();
+        for (int i = 0, size = arguments.size(); i < size; i++) {
+            hash = hash * 31 + arguments.get(i).hashCode();
         }
         return hash ^ hash >>> 15;
     }
@@ -46,7 +50,12 @@ public final class Apply extends Term {
 
     /** One argument, counted from 0. */
     public Term argument(int index) {
-        return arguments.get(index);
+        return parts[index];
+    }
+
+    /** The number of arguments. */
+    public int arity() {
+        return parts.length;
     }
 
     /** Whether the symbol is this one. */
@@ -71,13 +80,11 @@ public final class Apply extends Term {
 
     @Override
     boolean isBuiltAs(Term other) {
-        if (!(other instanceof Apply apply)
-                || arguments.size() != apply.arguments.size()
-                || !symbol.equals(apply.symbol)) {
+        if (!(other instanceof Apply apply) || parts.length != apply.parts.length || !symbol.equals(apply.symbol)) {
             return false;
         }
-        for (int i = 0; i < arguments.size(); i++) {
-            if (arguments.get(i) != apply.arguments.get(i)) {
+        for (int i = 0; i < parts.length; i++) {
+            if (parts[i] != apply.parts[i]) {
                 return false;
             }
         }

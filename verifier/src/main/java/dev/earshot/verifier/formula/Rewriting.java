@@ -44,11 +44,15 @@ public final class Rewriting {
         }
         Term rebuilt = term;
         if (term instanceof Apply apply) {
-            List<Term> arguments = new ArrayList<>();
-            for (Term argument : apply.arguments()) {
-                arguments.add(rewrite(argument, rule, done));
+            List<Term> changed = null;
+            for (int i = 0; i < apply.arity(); i++) {
+                Term argument = rewrite(apply.argument(i), rule, done);
+                if (argument != apply.argument(i)) {
+                    changed = changed == null ? new ArrayList<>(apply.arguments()) : changed;
+                    changed.set(i, argument);
+                }
             }
-            rebuilt = arguments.equals(apply.arguments()) ? term : Terms.rebuild(apply.symbol(), arguments);
+            rebuilt = changed == null ? term : Terms.rebuild(apply.symbol(), changed);
         } else if (term instanceof Bind bind) {
             Term body = rewrite(bind.body(), rule, done);
             rebuilt = body == bind.body() ? term : Terms.rebind(bind.binder(), bind.variables(), body);
@@ -155,7 +159,9 @@ public final class Rewriting {
         }
         visitor.accept(term);
         if (term instanceof Apply apply) {
-            apply.arguments().forEach(argument -> visit(argument, visitor, seen));
+            for (int i = 0; i < apply.arity(); i++) {
+                visit(apply.argument(i), visitor, seen);
+            }
         } else if (term instanceof Bind bind) {
             visit(bind.body(), visitor, seen);
         }

@@ -19,6 +19,9 @@ public abstract sealed class Term permits Literal, Var, Apply, Bind {
      */
     final int spread;
 
+    /** What {@link Terms#not} gives, once it was asked; threads that race find the same, since terms are interned. */
+    Term negation;
+
     Term(Sort sort, int hash, int spread) {
         this.spread = spread;
         this.sort = sort;

@@ -28,6 +28,15 @@ public final class Terms {
 
     /** {@code !a}. */
     public static Term not(Term a) {
+        Term negation = a.negation;
+        if (negation == null) {
+            negation = negated(a);
+            a.negation = negation;
+        }
+        return negation;
+    }
+
+    private static Term negated(Term a) {
         require(Sort.BOOL, a, "!");
         if (a instanceof Literal literal) {
             return Literal.of(literal.value() == 0);

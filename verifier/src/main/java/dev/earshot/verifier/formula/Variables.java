@@ -24,11 +24,14 @@ final class Variables {
     /** All variables of these sets, in order of first occurrence. */
     static Set<Var> union(List<Term> terms, Function<Term, Set<Var>> of) {
         Set<Var> union = Set.of();
-        for (Term term : terms) {
-            Set<Var> more = of.apply(term);
+        for (int i = 0, size = terms.size(); i < size; i++) {
+            Set<Var> more = of.apply(terms.get(i));
+            if (more == union || more.isEmpty()) {
+                continue;
+            }
             if (union.isEmpty()) {
                 union = more;
-            } else if (union != more && !union.containsAll(more)) {
+            } else if (!union.containsAll(more)) {
                 Set<Var> larger = new LinkedHashSet<>(union);
                 larger.addAll(more);
                 union = Collections.unmodifiableSet(larger);

@@ -46,6 +46,12 @@ final class ClassCode {
             List<Instruction> code,
             Set<String> caught,
             Map<Integer, List<Integer>> jumps) {
+        /** Of the names only: the code is long, and methods are looked up at every call. */
+        @Override
+        public int hashCode() {
+            return 31 * (31 * owner.hashCode() + name.hashCode()) + descriptor.hashCode();
+        }
+
         boolean isAbstract() {
             return (access & ABSTRACT) != 0;
         }

@@ -7,7 +7,9 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
@@ -35,6 +37,9 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     private static final double CHANGED = 0.15;
 
     private final Protocol<P> protocol;
+    /** By the values of the parameters, which many cases share. */
+    private final Map<Map<String, Integer>, Protocol<P>> instances = new HashMap<>();
+
     private final World.Common common;
     private final Moved moved;
     private final long seed;
@@ -196,7 +201,10 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     private void compare(World world, Compared comparison) {
         Protocol<P> instance;
         try {
-            instance = world.parameters.isEmpty() ? protocol : protocol.withParameters(world.parameters);
+            instance = world.parameters.isEmpty()
+                    ? protocol
+                    : instances.computeIfAbsent(
+                            Map.copyOf(world.parameters), any -> protocol.withParameters(world.parameters));
         } catch (ProtocolException e) {
             new InitialCase<>(protocol, common.system(), world, comparison).compareThrown(e.getCause());
             return;

@@ -34,6 +34,7 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
     private final Map<Object, Integer> places = new HashMap<>();
 
     private final Map<TypeVariable<?>, Type> arguments;
+    private final Map<Class<?>, Made> records = new HashMap<>();
     private final Type[] fields;
     private final int[][] permutations;
     /** By permutation and local state, one more than the number of the permuted local state, 0 if not known. */
@@ -126,22 +127,36 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
     }
 
     private Object permutedRecord(int permutation, Object value) {
-        RecordComponent[] components = value.getClass().getRecordComponents();
-        Object[] parts = new Object[components.length];
         try {
-            for (int i = 0; i < components.length; i++) {
-                Field field = value.getClass().getDeclaredField(components[i].getName());
-                field.setAccessible(true);
-                parts[i] = permuted(permutation, field.get(value), components[i].getGenericType());
+            Made made = records.get(value.getClass());
+            if (made == null) {
+                made = Made.of(value.getClass());
+                records.put(value.getClass(), made);
             }
-            Constructor<?> constructor = value.getClass()
-                    .getDeclaredConstructor(Arrays.stream(components)
-                            .map(RecordComponent::getType)
-                            .toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            return constructor.newInstance(parts);
+            Object[] parts = new Object[made.fields().size()];
+            for (int i = 0; i < parts.length; i++) {
+                Field field = made.fields().get(i);
+                parts[i] = permuted(permutation, field.get(value), field.getGenericType());
+            }
+            return made.constructor().newInstance(parts);
         } catch (ReflectiveOperationException e) {
             throw Refinement.valuesApart(value.getClass().getSimpleName());
+        }
+    }
+
+    /** How the records of one class are taken apart and put together. */
+    private record Made(List<Field> fields, Constructor<?> constructor) {
+        static Made of(Class<?> type) throws ReflectiveOperationException {
+            List<Field> fields = new ArrayList<>();
+            for (RecordComponent component : type.getRecordComponents()) {
+                Field field = type.getDeclaredField(component.getName());
+                field.setAccessible(true);
+                fields.add(field);
+            }
+            Constructor<?> constructor = type.getDeclaredConstructor(
+                    fields.stream().map(Field::getType).toArray(Class<?>[]::new));
+            constructor.setAccessible(true);
+            return new Made(fields, constructor);
         }
     }
 }

@@ -56,10 +56,9 @@ public final class Evaluator {
 
     private Evaluator(Structure structure, Map<Var, Value> values) {
         this.structure = structure;
-        values.forEach((variable, value) -> {
-            scope = new Scope(variable, scope);
-            scope.set(value);
-        });
+        for (Map.Entry<Var, Value> each : values.entrySet()) {
+            enter(each.getKey()).set(each.getValue());
+        }
     }
 
     /** Whether the closed term of sort BOOL holds. */
@@ -110,9 +109,8 @@ public final class Evaluator {
 
     /** Whether to find the value takes no longer than to look whether it is known. */
     private static boolean isSimple(Apply apply) {
-        List<Term> arguments = apply.arguments();
-        for (int i = 0; i < arguments.size(); i++) {
-            if (!(arguments.get(i) instanceof Var || arguments.get(i) instanceof Literal)) {
+        for (int i = 0; i < apply.arity(); i++) {
+            if (!(apply.argument(i) instanceof Var || apply.argument(i) instanceof Literal)) {
                 return apply.symbol() == Operator.NOT;
             }
         }
@@ -178,7 +176,7 @@ public final class Evaluator {
 
     private Value application(Apply apply) {
         if (apply.symbol() instanceof Function function) {
-            return call(function, apply.arguments());
+            return call(function, apply);
         }
         return apply.symbol() instanceof Shape shape
                 ? shape(shape, apply)
@@ -193,22 +191,25 @@ public final class Evaluator {
         return result;
     }
 
-    private Value call(Function function, List<Term> terms) {
-        List<Sort> sorts = function.parameters();
+    private Value call(Function function, Apply apply) {
         Value quick = null;
-        if (sorts.size() == 1 && sorts.get(0) == Sort.PID) {
-            quick = structure.valueOf(function, process(terms.get(0)));
-        } else if (sorts.size() == 2 && sorts.get(0) == Sort.PID && sorts.get(1) == Sort.PID) {
-            quick = structure.valueOf(function, process(terms.get(0)), process(terms.get(1)));
+        if (apply.arity() == 1 && apply.argument(0).sort() == Sort.PID) {
+            quick = structure.valueOf(function, process(apply.argument(0)));
+        } else if (apply.arity() == 2
+                && apply.argument(0).sort() == Sort.PID
+                && apply.argument(1).sort() == Sort.PID) {
+            quick = structure.valueOf(function, process(apply.argument(0)), process(apply.argument(1)));
         }
         if (quick != null) {
             return quick;
         }
-        List<Value> arguments = all(terms);
-        return structure
-                .valueOf(function, arguments)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "the structure has no value for " + function.name() + " of " + arguments));
+        List<Value> arguments = apply.arity() == 0 ? List.of() : all(apply.arguments());
+        Optional<Value> value = structure.valueOf(function, arguments);
+        if (value.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the structure has no value for " + function.name() + " of " + arguments);
+        }
+        return value.get();
     }
 
     private int process(Term term) {
@@ -234,8 +235,8 @@ public final class Evaluator {
     private Value operation(Operator operator, Apply apply) {
         return switch (operator) {
             case NOT -> new Value.Truth(!truth(apply.argument(0)));
-            case AND -> new Value.Truth(!any(apply.arguments(), false));
-            case OR -> new Value.Truth(any(apply.arguments(), true));
+            case AND -> new Value.Truth(!any(apply, false));
+            case OR -> new Value.Truth(any(apply, true));
             case ITE -> value(apply.argument(truth(apply.argument(0)) ? 1 : 2));
             case EQ -> new Value.Truth(value(apply.argument(0)).equals(value(apply.argument(1))));
             case LT -> new Value.Truth(rank(apply.argument(0)) < rank(apply.argument(1)));
@@ -246,10 +247,10 @@ public final class Evaluator {
         };
     }
 
-    /** Whether one of the terms, looked at in order, has the truth value. */
-    private boolean any(List<Term> terms, boolean wanted) {
-        for (int i = 0; i < terms.size(); i++) {
-            if (truth(terms.get(i)) == wanted) {
+    /** Whether one of the arguments, looked at in order, has the truth value. */
+    private boolean any(Apply apply, boolean wanted) {
+        for (int i = 0; i < apply.arity(); i++) {
+            if (truth(apply.argument(i)) == wanted) {
                 return true;
             }
         }
