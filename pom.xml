@@ -48,7 +48,9 @@
     <z3.version>4.14.1</z3.version>
     <lint>-Xlint:all,-processing</lint>
     <test.jvm.args/>
-    <test.compiler.tier>1</test.compiler.tier>
+    <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
+    <!-- for modules whose tests compute for minutes: the optimising compiler, for the hottest code only and with little inlining -->
+    <test.compiler.long>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OmitStackTraceInFastThrow</test.compiler.long>
     <test.groups.excluded>heavy</test.groups.excluded>
     <golden.update>false</golden.update>
   </properties>
@@ -138,7 +140,7 @@
           <configuration>
             <!-- most tests are short and have one thread: the optimising compiler would take a core and give little back -->
             <forkCount>2</forkCount>
-            <argLine>-XX:TieredStopAtLevel=${test.compiler.tier} -XX:+UseSerialGC ${test.jvm.args}</argLine>
+            <argLine>${test.compiler} -XX:+UseSerialGC ${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
             <systemPropertyVariables>
@@ -233,7 +235,8 @@
       <id>heavy</id>
       <properties>
         <test.groups.excluded/>
-        <test.compiler.tier>4</test.compiler.tier>
+        <test.compiler/>
+        <test.compiler.long/>
       </properties>
     </profile>
   </profiles>

@@ -11,6 +11,7 @@
   <description>Algorithms of the Heard-Of model, each with its specification.</description>
 
   <properties>
+    <test.compiler>${test.compiler.long}</test.compiler>
     <module.name>dev.earshot.protocols</module.name>
   </properties>
 

@@ -11,6 +11,7 @@
   <description>Makes claims certain: reads algorithms from bytecode, proves their claims for every n, refutes and explores for small n.</description>
 
   <properties>
+    <test.compiler>${test.compiler.long}</test.compiler>
     <module.name>dev.earshot.verifier</module.name>
   </properties>
 
