@@ -1,6 +1,8 @@
 package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.Progress;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.ClassPathOption;
@@ -13,10 +15,13 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Reasons;
 import dev.earshot.verifier.Reasons.Reason;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.variation.Weakening;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,7 +32,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Tell for each claim of PROTOCOL which invariants and assumptions its proof for every n needs, and which of"
                     + " them none needs.",
-            "What is not proved is left to verify. Whether a run breaks a claim without an assumption, explore --needed tells."
+            "What is not proved is left to verify. Whether less can be assumed, --weaken tells."
         })
 public final class ExplainCommand extends Question {
     @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
@@ -44,11 +49,35 @@ public final class ExplainCommand extends Question {
                             + " all values. Chosen if not given.")
     List<String> parameters = List.of();
 
+    @Option(
+            names = "--weaken",
+            description =
+                    "Instead, verify without each assumption in turn, and with weaker named predicates in its place.")
+    boolean weaken;
+
+    @Option(
+            names = "--claim",
+            paramLabel = "NAME",
+            description =
+                    "A claim that counts for --weaken; may be given more than once (default: the properties and steps).")
+    List<String> claims = List.of();
+
     @Override
-    protected Answer answer(Console console) {
+    protected Answer answer(Console console) throws InterruptedException {
+        if (!weaken && !claims.isEmpty()) {
+            throw new InputException("--claim says what counts for --weaken; give that too, or neither");
+        }
         Class<?> type = Protocols.find(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).forSomeGroup(type));
         try (Progress progress = new Progress(console, protocol.name(), 1)) {
+            if (weaken) {
+                Set<String> asked = SweepCommand.asked(protocol, claims);
+                Verifier verifier =
+                        new Verifier(Options.usual(), progress::at, SourceFolders.reader(console.directory()));
+                Weakening<?> weakening = new Weakening<>(protocol, asked, verifier);
+                return new WeakeningAnswer(protocol, asked, Interruption.possible(verifier::cancel, weakening::all))
+                        .answer();
+            }
             Reasons reasons =
                     Reasons.of(SourceFolders.reader(console.directory()), protocol, Options.usual(), progress::at);
             return answer(protocol, reasons);

@@ -79,7 +79,7 @@ public final class SweepCommand extends Question {
         // what the constructor refuses is told before anything long is done
         grid.forEach(values -> Protocols.make(type, values));
         Protocol<?> protocol = Protocols.make(type, grid.get(0));
-        Set<String> asked = asked(protocol);
+        Set<String> asked = asked(protocol, claims);
         try (Progress progress = new Progress(console, "points", grid.size())) {
             Verifier verifier = new Verifier(
                     Options.usual(),
@@ -97,13 +97,14 @@ public final class SweepCommand extends Question {
         }
     }
 
-    private Set<String> asked(Protocol<?> protocol) {
+    /** The claims that count: those that are named, else the properties and steps. */
+    static Set<String> asked(Protocol<?> protocol, List<String> claims) {
         Stated.requireClaims(claims, "--claim", protocol);
         Set<String> asked = new LinkedHashSet<>(claims);
         for (Claim<?> claim : protocol.spec().claims()) {
             if (claim.kind() == Claim.Kind.REACHABLE && claims.contains(claim.name())) {
-                throw new InputException(
-                        "--claim: \"" + claim.name() + "\" is about some run, and a sweep about all runs; ask explore");
+                throw new InputException("--claim: \"" + claim.name()
+                        + "\" is about some run, and this question about all runs; ask explore");
             }
             if (claims.isEmpty() && (claim.kind() == Claim.Kind.PROPERTY || claim.kind() == Claim.Kind.STEP)) {
                 asked.add(claim.name());

@@ -5,6 +5,7 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundPredicate.HeardOfForm;
 import dev.earshot.specs.StateClaim;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /** A round predicate put together from its parts. */
@@ -14,11 +15,28 @@ record Named<P>(
         HeardOfForm<P> form,
         StateClaim<P> claim,
         Sampler<P> sampler,
-        boolean isAboutAltered)
+        boolean isAboutAltered,
+        List<RoundPredicate<P>> weaker)
         implements RoundPredicate<P> {
     /** One that says nothing of altered messages. */
     Named(String name, String source, HeardOfForm<P> form, StateClaim<P> claim, Sampler<P> sampler) {
         this(name, source, form, claim, sampler, false);
+    }
+
+    /** One that is not known to imply another. */
+    Named(
+            String name,
+            String source,
+            HeardOfForm<P> form,
+            StateClaim<P> claim,
+            Sampler<P> sampler,
+            boolean isAboutAltered) {
+        this(name, source, form, claim, sampler, isAboutAltered, List.of());
+    }
+
+    /** The same, known to imply these. */
+    Named<P> implying(List<RoundPredicate<P>> others) {
+        return new Named<>(name, source, form, claim, sampler, isAboutAltered, others);
     }
 
     /** Draws heard-of sets that satisfy the predicate. */

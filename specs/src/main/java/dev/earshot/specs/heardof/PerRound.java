@@ -12,6 +12,7 @@ import dev.earshot.specs.RoundPredicate.HeardOfForm.DependsOn;
 import dev.earshot.specs.RoundPredicate.HeardOfForm.Shape;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Term;
+import java.util.List;
 
 /**
  * Communication predicates that every round satisfies by itself, given which processes are still alive: assumptions for
@@ -33,6 +34,11 @@ public final class PerRound {
     /** What is known of a predicate: what it says of itself if it is one of these, else nothing, whatever it says. */
     public static <P> HeardOfForm<P> knownForm(RoundPredicate<P> predicate) {
         return predicate instanceof Named<P> ours ? ours.form() : HeardOfForm.any();
+    }
+
+    /** The nearest of these predicates that one of them implies, {@link #arbitrary} aside; none, if it is an author's. */
+    public static <P> List<RoundPredicate<P>> weaker(RoundPredicate<P> predicate) {
+        return predicate instanceof Named<P> ours ? ours.weaker() : List.of();
     }
 
     /** Any heard-of sets at all. */
@@ -57,12 +63,13 @@ public final class PerRound {
 
     /** Any two processes hear of a common one, so each hears of some: P_nosplit. */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> noSplit() {
-        return new Named<>(
+        Named<P> named = new Named<>(
                 "no-split",
                 HO09,
                 HeardOfForm.of(Shape.MEETING),
                 g -> g.forAll(p -> g.forAll(q -> g.exists(r -> g.heard(p, r) && g.heard(q, r)))),
                 (g, draw) -> mended(draw.each(p -> draw.atLeast(1)), draw));
+        return named.implying(List.of(nonEmpty()));
     }
 
     /** Adds a common member wherever two sets are disjoint; sets without a split stay as they are. */
@@ -84,12 +91,13 @@ public final class PerRound {
 
     /** Every process hears of more than n/2: P_maj. */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> majority() {
-        return new Named<>(
+        Named<P> named = new Named<>(
                 "majority",
                 HO09,
                 HeardOfForm.of(Shape.EACH_BY_SIZE),
                 g -> g.forAll(p -> 2 * g.heardCount(p) > g.n()),
                 (g, draw) -> draw.each(p -> draw.atLeast(draw.n() / 2 + 1)));
+        return named.implying(List.of(noSplit()));
     }
 
     /**
@@ -99,12 +107,13 @@ public final class PerRound {
      */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> moreThan(int numerator, int denominator) {
         checkFraction("moreThan", numerator, denominator);
-        return new Named<>(
+        Named<P> named = new Named<>(
                 "more-than(" + numerator + "/" + denominator + ")",
                 HO09,
                 HeardOfForm.of(Shape.EACH_BY_SIZE),
                 g -> g.forAll(p -> denominator * g.heardCount(p) > numerator * g.n()),
                 (g, draw) -> draw.each(p -> draw.atLeast(leastAbove(numerator, denominator, draw.n()))));
+        return named.implying(List.of(2L * numerator >= denominator ? majority() : nonEmpty()));
     }
 
     /** Every process hears of at least n - f: what waiting for n - f messages gives when at most f crash. */
@@ -119,7 +128,7 @@ public final class PerRound {
 
     /** Some process is heard of by all: P_nek. */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> nonEmptyKernel() {
-        return new Named<>(
+        Named<P> named = new Named<>(
                 "non-empty-kernel",
                 HO09,
                 HeardOfForm.of(Shape.ANY),
@@ -128,12 +137,13 @@ public final class PerRound {
                     PidSet kernel = PidSet.of(draw.pid());
                     return draw.each(p -> draw.between(kernel, PidSet.all(draw.n()), 0));
                 });
+        return named.implying(List.of(noSplit()));
     }
 
     /** At least n - f processes are heard of by all in this round; which ones may change from round to round: P_K^f. */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> kernelOfAllBut(IntTerm<P> f) {
         String name = "kernel-of-all-but(f)";
-        return new Named<>(
+        Named<P> named = new Named<>(
                 name,
                 HO09,
                 HeardOfForm.of(Shape.KERNEL, DependsOn.HEARD_OF_SETS, f),
@@ -142,12 +152,13 @@ public final class PerRound {
                     PidSet kernel = draw.atLeast(allBut(name, f, g));
                     return draw.each(p -> draw.between(kernel, PidSet.all(draw.n()), 0));
                 });
+        return named.implying(List.of(allButAtMost(f)));
     }
 
     /** At least n - f processes are heard of by all in every round so far; at most f omit to send: P_SO^f. */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> sendOmission(IntTerm<P> f) {
         String name = "send-omission(f)";
-        return new Named<>(
+        Named<P> named = new Named<>(
                 name,
                 HO09,
                 HeardOfForm.of(Shape.KERNEL_ALIVE, DependsOn.ALIVE, f),
@@ -156,6 +167,7 @@ public final class PerRound {
                     PidSet kernel = surviving(name, f, g, draw);
                     return draw.each(p -> draw.between(kernel, PidSet.all(draw.n()), 0));
                 });
+        return named.implying(List.of(kernelOfAllBut(f)));
     }
 
     /**
@@ -164,7 +176,7 @@ public final class PerRound {
      */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> synchronousCrash(IntTerm<P> f) {
         String name = "synchronous-crash(f)";
-        return new Named<>(
+        Named<P> named = new Named<>(
                 name,
                 HO09,
                 HeardOfForm.of(Shape.ONLY_ALIVE, DependsOn.ALIVE, f),
@@ -175,6 +187,7 @@ public final class PerRound {
                     PidSet alive = alive(g);
                     return draw.each(p -> draw.between(kernel, alive, 0));
                 });
+        return named.implying(List.of(sendOmission(f)));
     }
 
     /** All hear of the same set, which may be empty. */
@@ -194,13 +207,14 @@ public final class PerRound {
      */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> uniformMoreThan(int numerator, int denominator) {
         checkFraction("uniformMoreThan", numerator, denominator);
-        return new Named<>(
+        Named<P> named = new Named<>(
                 "uniform-more-than(" + numerator + "/" + denominator + ")",
                 HO09,
                 HeardOfForm.of(Shape.UNIFORM),
                 g -> g.forAll(p -> denominator * g.heardCount(p) > numerator * g.n()
                         && g.forAll(q -> g.forAll(r -> g.heard(p, r) == g.heard(q, r)))),
                 (g, draw) -> HeardOfSets.same(draw.n(), draw.atLeast(leastAbove(numerator, denominator, draw.n()))));
+        return named.implying(List.of(moreThan(numerator, denominator), nonEmptyKernel(), uniform()));
     }
 
     /** The coordinator of every process hears of more than n/2. */
@@ -222,23 +236,25 @@ public final class PerRound {
 
     /** Every process hears of its coordinator. */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> coordinatorHeardByAll(Term<P, Pid> coordinator) {
-        return new Named<>(
+        Named<P> named = new Named<>(
                 "coordinator-heard-by-all",
                 LV,
                 HeardOfForm.any(),
                 g -> g.forAll(p -> g.heard(p, g.at(coordinator.of(p)))),
                 (g, draw) -> draw.each(
                         p -> draw.between(PidSet.of(coordinator.of(g.at(Pid.of(p)))), PidSet.all(draw.n()), 0)));
+        return named.implying(List.of(nonEmpty()));
     }
 
     /** Everybody hears of everybody. */
     public static <P extends RoundProcess<?, ?>> RoundPredicate<P> complete() {
-        return new Named<>(
+        Named<P> named = new Named<>(
                 "complete",
                 HO09,
                 HeardOfForm.of(Shape.EACH_BY_SIZE),
                 g -> g.forAll(p -> g.heardCount(p) == g.n()),
                 (g, draw) -> HeardOfSets.complete(draw.n()));
+        return named.implying(List.of(uniformMoreThan(2, 3)));
     }
 
     private static void checkFraction(String factory, int numerator, int denominator) {

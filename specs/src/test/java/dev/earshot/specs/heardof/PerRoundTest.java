@@ -162,6 +162,21 @@ class PerRoundTest {
 
     @ParameterizedTest
     @MethodSource("cases")
+    void a_predicate_implies_those_that_are_called_weaker(Case it) {
+        for (RoundPredicate<Bystander> weaker : PerRound.weaker(it.predicate())) {
+            for (int n = 1; n <= 3; n++) {
+                for (int f = 0; f <= n; f++) {
+                    GlobalState<Bystander> group = Bystander.group(n, f, 2, PidSet.all(n - f / 2));
+                    assertThat(Bystander.everyAssignment(n))
+                            .filteredOn(sets -> it.predicate().claim().holds(group.hearing(sets)))
+                            .allMatch(sets -> weaker.claim().holds(group.hearing(sets)), weaker.name());
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
     void what_is_generated_satisfies_the_definition(Case it) {
         for (int seed = 0; seed < 2000; seed++) {
             Random random = new Random(seed);

@@ -81,7 +81,15 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
     public Point forEveryGroup(Map<String, Integer> values) {
         Protocol<P> member = family.withParameters(values).fixed();
         boolean isAllowed = !groups(member).isEmpty();
-        Report report = verifier.verify(isAllowed ? member : unconstrained(member), claims);
+        return judged(values, isAllowed, verifier.verify(isAllowed ? member : unconstrained(member), claims));
+    }
+
+    /** The whole family, as far as its constraints allow it. */
+    Point forAllParameters() {
+        return judged(Map.of(), true, verifier.verify(family, claims));
+    }
+
+    private Point judged(Map<String, Integer> values, boolean isAllowed, Report report) {
         for (ClaimReport claim : asked(report)) {
             if (claim.verdict() instanceof Verdict.Refuted refuted) {
                 return refuted(values, isAllowed, claim.name(), refuted.trace());

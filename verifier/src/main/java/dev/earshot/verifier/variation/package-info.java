@@ -1,2 +1,2 @@
-/** Asks one question many times: with other parameters, or with other seeds of the solver. */
+/** Asks one question many times: with other parameters, with weaker assumptions, or with other seeds of the solver. */
 package dev.earshot.verifier.variation;

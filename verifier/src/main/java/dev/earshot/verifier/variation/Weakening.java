@@ -1,0 +1,133 @@
+package dev.earshot.verifier.variation;
+
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundPredicate;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.heardof.ValueFaults;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Verifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * What becomes of some claims if less is assumed. Each trial is a whole verification in which one assumption is changed and nothing is
+ * enforced.
+ *
+ * @param <P> the processes
+ */
+public final class Weakening<P extends RoundProcess<?, ?>> {
+    /**
+     * One verification.
+     *
+     * @param detail how far the finding reaches, or why nothing is known
+     * @param run what refutes a claim, if anything does
+     */
+    public record Trial(Sweep.Finding finding, String detail, Optional<Trace> run) {
+        boolean isProved() {
+            return finding == Sweep.Finding.PROVED;
+        }
+    }
+
+    /**
+     * What is known of one assumption.
+     *
+     * @param without the trial in which it is dropped
+     * @param weaker by name, the trials with a weaker predicate in its place; none if it can be dropped
+     * @param weakest those of them that are proved while none below them is
+     */
+    public record Weakened(String assumption, Trial without, Map<String, Trial> weaker, List<String> weakest) {}
+
+    private final Protocol<P> protocol;
+    private final Set<String> claims;
+    private final Verifier verifier;
+
+    /**
+     * @param claims the names of those that count; other invariants only serve the proofs
+     * @throws IllegalArgumentException if there is none
+     */
+    public Weakening(Protocol<P> protocol, Set<String> claims, Verifier verifier) {
+        if (claims.isEmpty()) {
+            throw new IllegalArgumentException("a weakening of " + protocol.name() + " is asked about no claim");
+        }
+        this.protocol = protocol;
+        this.claims = Set.copyOf(claims);
+        this.verifier = verifier;
+    }
+
+    /** Each assumption in turn, while the others stay. */
+    public List<Weakened> all() {
+        return protocol.spec().assumptions().stream().map(this::weakened).toList();
+    }
+
+    private Weakened weakened(Assumption<P> assumption) {
+        Trial without = trial(assumption, Optional.empty());
+        Map<String, Trial> weaker = new LinkedHashMap<>();
+        List<String> weakest = without.isProved()
+                ? List.of()
+                : assumption
+                        .named()
+                        .map(named -> below(assumption, named, weaker))
+                        .orElse(List.of());
+        return new Weakened(assumption.name(), without, weaker, weakest);
+    }
+
+    /** The weakest predicates below this one that are proved. Below one that a run breaks none is tried: it allows that run too. */
+    private List<String> below(Assumption<P> assumption, RoundPredicate<P> predicate, Map<String, Trial> tried) {
+        List<String> weakest = new ArrayList<>();
+        for (RoundPredicate<P> each : PerRound.weaker(predicate)) {
+            Trial trial = tried.computeIfAbsent(each.name(), name -> trial(assumption, Optional.of(each)));
+            List<String> lower = trial.run().isPresent() ? List.of() : below(assumption, each, tried);
+            weakest.addAll(lower.isEmpty() && trial.isProved() ? List.of(each.name()) : lower);
+        }
+        return weakest.stream().distinct().toList();
+    }
+
+    private Trial trial(Assumption<P> assumption, Optional<RoundPredicate<P>> instead) {
+        Protocol<P> changed;
+        try {
+            changed = changed(assumption, instead);
+        } catch (ProtocolException nameInUse) {
+            return new Trial(Sweep.Finding.UNKNOWN, nameInUse.getMessage(), Optional.empty());
+        }
+        Sweep.Point point = new Sweep<>(changed, claims, verifier).forAllParameters();
+        return new Trial(point.finding(), point.detail(), point.run());
+    }
+
+    private Protocol<P> changed(Assumption<P> assumption, Optional<RoundPredicate<P>> instead) {
+        List<String> dropped = new ArrayList<>(List.of(assumption.name()));
+        protocol.spec().enforced().ifPresent(enforced -> dropped.add(enforced.name()));
+        Protocol<P> changed = protocol.withClaims(spec -> {
+            spec.include(protocol.spec(), name -> !dropped.contains(name));
+            instead.ifPresent(predicate -> restrict(spec.assume(predicate), assumption));
+        });
+        if (changed.isAltered() == protocol.isAltered()) {
+            return changed;
+        }
+        // where nothing is assumed of altered messages there are none, which would be more than was assumed
+        return changed.withClaims(spec -> {
+            spec.include(changed.spec(), name -> true);
+            spec.assume(ValueFaults.atMostAltered(p -> p.n()));
+        });
+    }
+
+    /** To the rounds of which the assumption speaks. */
+    private void restrict(Spec.EveryRound stated, Assumption<P> assumption) {
+        Class<?>[] rounds = IntStream.range(0, protocol.rounds().size())
+                .filter(assumption::appliesIn)
+                .mapToObj(protocol.rounds()::get)
+                .toArray(Class<?>[]::new);
+        if (rounds.length < protocol.rounds().size()) {
+            stated.in(rounds[0], Arrays.copyOfRange(rounds, 1, rounds.length));
+        }
+    }
+}

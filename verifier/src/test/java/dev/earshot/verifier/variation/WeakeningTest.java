@@ -1,0 +1,120 @@
+package dev.earshot.verifier.variation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.heardof.ValueFaults;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.variation.Sweep.Finding;
+import dev.earshot.verifier.variation.Weakening.Weakened;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class WeakeningTest {
+    /** Notes a value if all that it hears of have it; what is noted in one round agrees if there is no split. */
+    static final class Noting extends DecidingProcess<Boolean, Boolean> {
+        boolean x;
+        boolean yes;
+        boolean no;
+
+        @Override
+        protected void init(Boolean input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new First(), new Second());
+        }
+
+        class First extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(x);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                yes = in.forAll(m -> m);
+                no = in.forAll(m -> !m);
+            }
+        }
+
+        final class Second extends First {}
+    }
+
+    private static List<Weakened> weakened(Specification<Noting> assumptions) {
+        Protocol<Noting> protocol = Protocol.of(Noting::new, spec -> {
+            assumptions.specify(spec);
+            spec.invariant("agree", g -> g.none(p -> p.yes) || g.none(p -> p.no));
+        });
+        Verifier verifier = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create());
+        return new Weakening<>(protocol, Set.of("agree"), verifier).all();
+    }
+
+    @Test
+    void a_majority_is_more_than_is_needed_where_no_split_is_enough() {
+        Weakened found = weakened(spec -> {
+                    spec.assume(PerRound.moreThan(2, 3));
+                    spec.enforce("all are heard", (p, heard) -> heard == p.n());
+                })
+                .get(0);
+
+        assertThat(found.without().detail()).isEqualTo("\"agree\" is false, n=1 rounds=1");
+        assertThat(found.weaker().keySet()).containsExactly("majority", "no-split", "non-empty");
+        assertThat(found.weaker().get("non-empty").detail()).isEqualTo("\"agree\" is false, n=2 rounds=1");
+        assertThat(found.weakest()).containsExactly("no-split");
+    }
+
+    @Test
+    void a_weaker_predicate_is_assumed_in_the_same_rounds_only() {
+        Weakened found = weakened(spec -> spec.assume(PerRound.majority()).in(Noting.First.class))
+                .get(0);
+
+        assertThat(found.weaker().get("no-split").detail()).isEqualTo("\"agree\" is false, n=1 rounds=2");
+        assertThat(found.weakest()).isEmpty();
+    }
+
+    @Test
+    void what_another_assumption_implies_can_be_dropped() {
+        List<Weakened> found = weakened(spec -> {
+            spec.assume(PerRound.nonEmpty());
+            spec.assume("all hear of one", g -> g.exists(q -> g.forAll(p -> g.heard(p, q))));
+        });
+
+        assertThat(found).extracting(each -> each.without().finding()).containsExactly(Finding.PROVED, Finding.REFUTED);
+    }
+
+    @Test
+    void without_a_bound_on_altered_messages_all_may_be_altered() {
+        List<Weakened> found = weakened(spec -> {
+            spec.assume(ValueFaults.atMostAltered(p -> 0));
+            spec.assume(PerRound.noSplit());
+        });
+
+        assertThat(found.get(0).without().run().orElseThrow().table()).contains("altered");
+    }
+
+    @Test
+    void a_run_that_breaks_only_what_the_proof_rests_on_decides_nothing() {
+        Weakened found = weakened(spec -> {
+                    spec.assume(PerRound.uniform());
+                    spec.assume("all hear of one", g -> g.exists(q -> g.forAll(p -> g.heard(p, q))));
+                    spec.invariant("alike", g -> g.forAll(p -> p.yes) || g.none(p -> p.yes));
+                })
+                .get(0);
+
+        assertThat(found.without().finding()).isEqualTo(Finding.UNKNOWN);
+        assertThat(found.without().detail()).isEqualTo("\"alike\" is REFUTED n=2");
+    }
+}
