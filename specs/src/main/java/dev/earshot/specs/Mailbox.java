@@ -276,6 +276,43 @@ public final class Mailbox<M> implements Iterable<M> {
     }
 
     /**
+     * The k-th smallest message in its natural order, counted from 1. Equal messages count as often as they were received.
+     *
+     * @throws NoSuchElementException unless {@code 1 <= k <= size()}
+     */
+    public M smallest(int k) {
+        return ranked(k, message -> message);
+    }
+
+    /**
+     * The k-th smallest of the values read from the messages, counted from 1.
+     *
+     * @throws NoSuchElementException unless {@code 1 <= k <= size()}
+     * @throws NullPointerException if one of the values is null
+     */
+    public <K extends Comparable<K>> K smallest(int k, Term<M, K> term) {
+        return ranked(k, term);
+    }
+
+    @SuppressWarnings("unchecked")
+    private <K> K ranked(int k, Term<M, K> term) {
+        if (k < 1 || k > size) {
+            throw new NoSuchElementException(
+                    "smallest(" + k + ") of a mailbox of size " + size + "; count from 1, and ask size() first");
+        }
+        Object[] keys = new Object[size];
+        int next = 0;
+        for (int q = 0; q < bySender.length; q++) {
+            if (bySender[q] != null) {
+                keys[next++] = ordered("smallest(k, term)", q, term);
+            }
+        }
+        noteOrder(keys);
+        Arrays.sort(keys);
+        return (K) keys[k - 1];
+    }
+
+    /**
      * A message with the largest key.
      *
      * @throws NoSuchElementException if nothing was heard

@@ -245,6 +245,23 @@ class MailboxTest {
         }
     }
 
+    @Test
+    void the_k_th_smallest_is_counted_from_1_with_repetitions() {
+        Slots<Integer> slots = new Slots<>(4);
+        slots.put(0, 7);
+        slots.put(2, 3);
+        slots.put(3, 3);
+        Mailbox<Integer> in = slots.mailbox();
+
+        assertThat(List.of(in.smallest(1), in.smallest(2), in.smallest(3))).containsExactly(3, 3, 7);
+        assertThat(in.<Integer>smallest(1, m -> -m)).isEqualTo(-7);
+        for (int k : new int[] {0, 4}) {
+            assertThatThrownBy(() -> in.smallest(k))
+                    .isInstanceOf(NoSuchElementException.class)
+                    .hasMessage("smallest(" + k + ") of a mailbox of size 3; count from 1, and ask size() first");
+        }
+    }
+
     private record Undefined(String operation, Term<Mailbox<Integer>, Object> call) {
         @Override
         public String toString() {

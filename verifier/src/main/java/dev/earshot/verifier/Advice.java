@@ -82,6 +82,7 @@ final class Advice {
             if (read.contains(operator.function())) {
                 read.addAll(Rewriting.functions(operator.member()));
                 read.addAll(Rewriting.functions(operator.key()));
+                read.addAll(Rewriting.functions(operator.rank()));
             }
         }
         return read;

@@ -107,6 +107,7 @@ final class BranchCases {
                 if (asked.contains(operator.function())) {
                     open.addAll(Rewriting.functions(operator.member()));
                     open.addAll(Rewriting.functions(operator.key()));
+                    open.addAll(Rewriting.functions(operator.rank()));
                 }
             }
         }

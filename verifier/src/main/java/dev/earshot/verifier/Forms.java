@@ -174,7 +174,11 @@ final class Forms {
             around.add(read.sender());
             Term member = Terms.eq(read.member(), proved.member());
             same.add(Terms.forAll(
-                    around, Terms.and(member, Terms.implies(read.member(), Terms.eq(read.key(), proved.key())))));
+                    around,
+                    Terms.and(
+                            member,
+                            Terms.eq(read.rank(), proved.rank()),
+                            Terms.implies(read.member(), Terms.eq(read.key(), proved.key())))));
         }
         for (int i = 0; i < before.coins().size(); i++) {
             same.add(Terms.forAll(

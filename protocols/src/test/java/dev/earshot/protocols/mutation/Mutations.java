@@ -139,11 +139,18 @@ final class Mutations {
 
     private void choose(RoundRelation relation, MailboxOperator operator) {
         Map<Kind, List<Kind>> others = Map.of(
-                Kind.MIN, List.of(Kind.MAX, Kind.SMALLEST_MOST_OFTEN),
-                Kind.MAX, List.of(Kind.MIN, Kind.SMALLEST_MOST_OFTEN),
-                Kind.SMALLEST_MOST_OFTEN, List.of(Kind.MIN, Kind.MAX),
-                Kind.ARG_MAX, List.of(Kind.ANY),
-                Kind.ANY, List.of(Kind.ANY));
+                Kind.MIN,
+                List.of(Kind.MAX, Kind.SMALLEST_MOST_OFTEN),
+                Kind.MAX,
+                List.of(Kind.MIN, Kind.SMALLEST_MOST_OFTEN),
+                Kind.SMALLEST_MOST_OFTEN,
+                List.of(Kind.MIN, Kind.MAX),
+                Kind.SMALLEST,
+                List.of(Kind.MIN, Kind.MAX),
+                Kind.ARG_MAX,
+                List.of(Kind.ANY),
+                Kind.ANY,
+                List.of(Kind.ANY));
         for (Kind kind : others.get(operator.kind())) {
             MailboxOperator other =
                     changed(operator, kind, operator.member(), kind == Kind.ANY ? Literal.TRUE : operator.key());
@@ -159,7 +166,8 @@ final class Mutations {
     }
 
     private static MailboxOperator changed(MailboxOperator operator, Kind kind, Term member, Term key) {
-        return new MailboxOperator(kind, operator.function(), operator.receivers(), operator.sender(), member, key);
+        return new MailboxOperator(
+                kind, operator.function(), operator.receivers(), operator.sender(), member, key, operator.rank());
     }
 
     private void add(

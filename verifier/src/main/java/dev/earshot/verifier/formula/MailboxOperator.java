@@ -15,14 +15,18 @@ import java.util.List;
  * @param sender the variable that stands for the sender, of sort PID
  * @param member of sort BOOL, over receivers and sender
  * @param key over receivers and sender: the value compared; for {@code ANY} the condition
+ * @param rank of sort INT, over receivers: which key {@code SMALLEST} gives; 1 for the others
  */
-public record MailboxOperator(Kind kind, Function function, List<Var> receivers, Var sender, Term member, Term key) {
+public record MailboxOperator(
+        Kind kind, Function function, List<Var> receivers, Var sender, Term member, Term key, Term rank) {
     /** The operations. */
     public enum Kind {
         /** The smallest key; the result has the sort of the key. */
         MIN,
         /** The largest key; the result has the sort of the key. */
         MAX,
+        /** The key at a rank in ascending order, counted from 1 with repetitions; the result has the sort of the key. */
+        SMALLEST,
         /** The smallest of the keys received most often; the result has the sort of the key. */
         SMALLEST_MOST_OFTEN,
         /** A sender with the largest key; the result is a process, free among ties. */
@@ -36,6 +40,11 @@ public record MailboxOperator(Kind kind, Function function, List<Var> receivers,
         receivers = List.copyOf(receivers);
         Terms.require(Sort.BOOL, member, "the mailbox of " + function.name());
         Terms.require(Sort.PID, sender, "the sender of " + function.name());
+        Terms.require(Sort.INT, rank, "the rank of " + function.name());
+        if (!receivers.containsAll(rank.free())) {
+            throw new IllegalArgumentException(
+                    "the rank " + rank + " speaks of others than the receivers " + receivers);
+        }
         boolean givesProcess = kind == Kind.ARG_MAX || kind == Kind.ANY;
         Sort result = givesProcess ? Sort.PID : key.sort();
         if (!function.result().equals(result) || function.role() != Role.OPERATOR) {
@@ -50,6 +59,11 @@ public record MailboxOperator(Kind kind, Function function, List<Var> receivers,
             throw new IllegalArgumentException(
                     "the receivers " + receivers + " do not fit the declaration " + function);
         }
+    }
+
+    /** One that needs no rank. */
+    public MailboxOperator(Kind kind, Function function, List<Var> receivers, Var sender, Term member, Term key) {
+        this(kind, function, receivers, sender, member, key, Terms.integer(1));
     }
 
     /** The result at the receivers. */

@@ -52,7 +52,7 @@ final class Known {
         if (owner == Mailbox.class) {
             return switch (name) {
                 case "size", "isEmpty", "isMajority", "isComplete", "where", "count", "exists", "forAll" -> Use.NOTHING;
-                case "min", "max", "smallestMostOften", "countOf" -> Use.OWN_ORDER;
+                case "min", "max", "smallest", "smallestMostOften", "countOf" -> Use.OWN_ORDER;
                 case "has", "from", "any", "maxBy", "iterator" -> Use.PROCESS;
                 case "senders", "union", "intersection" -> Use.NUMBER_OF_PROCESS;
                 default -> Use.ANYTHING;

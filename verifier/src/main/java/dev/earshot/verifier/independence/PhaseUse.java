@@ -178,6 +178,7 @@ final class PhaseUse {
             defined(round.waiting().orElseThrow(Other::new));
             for (MailboxOperator operator : round.operators()) {
                 truth(operator.member());
+                plain(operator.rank());
                 key(operator);
             }
         }

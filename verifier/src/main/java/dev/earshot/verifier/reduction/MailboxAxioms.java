@@ -34,6 +34,7 @@ public final class MailboxAxioms {
         List<Term> axioms = switch (operator.kind()) {
             case MIN -> extreme(operator, true);
             case MAX -> extreme(operator, false);
+            case SMALLEST -> smallest(operator);
             case SMALLEST_MOST_OFTEN -> smallestMostOften(operator);
             case ARG_MAX -> argMax(operator);
             case ANY -> any(operator);
@@ -53,6 +54,23 @@ public final class MailboxAxioms {
         return List.of(
                 implies(exists(q, member), exists(q, and(member, eq(key, result)))),
                 forAll(q, implies(member, smallest ? le(result, key) : le(key, result))));
+    }
+
+    /** The last two follow from the others; they spare the prover the differences of sets. */
+    private static List<Term> smallest(MailboxOperator operator) {
+        Var q = operator.sender();
+        Term member = operator.member();
+        Term key = operator.key();
+        Term rank = operator.rank();
+        Term result = operator.result();
+        Term size = count(q, member);
+        Term defined = and(le(integer(1), rank), le(rank, size));
+        return List.of(
+                implies(defined, exists(q, and(member, eq(key, result)))),
+                implies(defined, gt(rank, count(q, and(member, gt(result, key))))),
+                implies(defined, le(rank, count(q, and(member, le(key, result))))),
+                implies(defined, gt(Terms.add(rank, count(q, and(member, le(result, key)))), size)),
+                implies(defined, le(Terms.add(rank, count(q, and(member, gt(key, result)))), size)));
     }
 
     private static List<Term> smallestMostOften(MailboxOperator operator) {

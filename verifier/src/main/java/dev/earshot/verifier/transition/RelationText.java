@@ -105,6 +105,10 @@ final class RelationText {
         String kind = switch (operator.kind()) {
             case MIN -> "min";
             case MAX -> "max";
+            case SMALLEST ->
+                "smallest("
+                        + Printer.print(
+                                seen(operator.rank(), operator.receivers().get(0))) + ")";
             case SMALLEST_MOST_OFTEN -> "mostOften";
             case ARG_MAX -> "argmax";
             case ANY -> "any";

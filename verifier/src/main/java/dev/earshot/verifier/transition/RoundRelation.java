@@ -115,7 +115,8 @@ public record RoundRelation(
                                 operator.receivers(),
                                 operator.sender(),
                                 change.apply(operator.member()),
-                                change.apply(operator.key())))
+                                change.apply(operator.key()),
+                                change.apply(operator.rank())))
                         .toList(),
                 coins.stream()
                         .map(coin -> new Coin(coin.function(), change.apply(coin.when()), coin.where()))

@@ -14,6 +14,7 @@ import dev.earshot.verifier.transition.Coin;
 import dev.earshot.verifier.transition.RoundRelation;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -49,7 +50,8 @@ final class Choices {
         coins.forEach(coin -> pending.add(coin.function()));
         while (!operators.isEmpty() || !coins.isEmpty()) {
             MailboxOperator ready = operators.stream()
-                    .filter(operator -> isKnown(operator.member()) && isKnown(operator.key()))
+                    .filter(operator ->
+                            isKnown(operator.member()) && isKnown(operator.key()) && isKnown(operator.rank()))
                     .findFirst()
                     .orElse(null);
             if (ready != null) {
@@ -125,6 +127,13 @@ final class Choices {
                 keys.add(Evaluator.evaluate(operator.key(), structure, of));
             }
         }
+        if (operator.kind() == MailboxOperator.Kind.SMALLEST) {
+            long k = rank(Evaluator.evaluate(operator.rank(), structure, variables));
+            keys.sort(Comparator.comparingLong(Choices::rank));
+            return 1 <= k && k <= keys.size()
+                    ? keys.get((int) k - 1)
+                    : world.random(operator.function().result(), int.class);
+        }
         int best = -1;
         for (int i = 0; i < keys.size(); i++) {
             if (best < 0
@@ -151,6 +160,7 @@ final class Choices {
             case MIN -> one < two;
             case MAX, ARG_MAX -> one > two;
             case ANY -> false;
+            case SMALLEST -> throw new AssertionError("a rank is found by sorting");
             case SMALLEST_MOST_OFTEN -> {
                 long oftener = count(keys, keys.get(candidate)) - count(keys, keys.get(best));
                 yield oftener > 0 || oftener == 0 && one < two;

@@ -99,6 +99,9 @@ record Root(String what, Optional<Place> where, Stage stage, int round, List<Var
                 variables.add(operator.sender());
                 add(update, Optional.empty(), index, variables, operator.member());
                 add(update, Optional.empty(), index, variables, operator.key());
+                if (operator.kind() == MailboxOperator.Kind.SMALLEST) {
+                    add(update, Optional.empty(), index, variables, operator.rank());
+                }
             }
             for (Coin coin : round.coins()) {
                 add(update, Optional.of(coin.where()), index, List.of(round.process()), coin.when());

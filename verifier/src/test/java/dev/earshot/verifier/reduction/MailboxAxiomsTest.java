@@ -36,7 +36,7 @@ class MailboxAxiomsTest {
 
     static Stream<Arguments> operators() {
         List<Arguments> all = new ArrayList<>();
-        for (Kind kind : List.of(Kind.MIN, Kind.MAX, Kind.SMALLEST_MOST_OFTEN)) {
+        for (Kind kind : List.of(Kind.MIN, Kind.MAX, Kind.SMALLEST, Kind.SMALLEST_MOST_OFTEN)) {
             for (Sort sort : List.of(V, Sort.INT, Sort.BOOL, COLOUR)) {
                 all.add(Arguments.of(kind, sort));
             }
@@ -50,6 +50,7 @@ class MailboxAxiomsTest {
     private static final class World {
         final Random random;
         final int n;
+        final int k;
         final Sort sort;
         final Function x;
         final Function result;
@@ -61,6 +62,7 @@ class MailboxAxiomsTest {
         World(long seed, Kind kind, Sort sort) {
             this.random = new Random(seed);
             this.n = 1 + random.nextInt(5);
+            this.k = kind == Kind.SMALLEST ? random.nextInt(n + 2) : 1;
             this.sort = sort;
             this.message = random.ints(n, 0, sort == Sort.BOOL ? 2 : VALUES).toArray();
             this.x = Function.of("x", List.of(Sort.PID), sort, Role.STATE);
@@ -68,7 +70,8 @@ class MailboxAxiomsTest {
             this.result = Function.of("result", List.of(Sort.PID), process ? Sort.PID : sort, Role.OPERATOR);
             Var p = Var.fresh("p", Sort.PID);
             Var q = Var.fresh("q", Sort.PID);
-            this.operator = new MailboxOperator(kind, result, List.of(p), q, apply(HO, p, q), apply(x, q));
+            this.operator =
+                    new MailboxOperator(kind, result, List.of(p), q, apply(HO, p, q), apply(x, q), Terms.integer(k));
             this.builder = Structure.of(n).values(V, VALUES).integers(-1, VALUES);
             double density = random.nextDouble();
             for (int i = 0; i < n; i++) {
@@ -96,13 +99,14 @@ class MailboxAxiomsTest {
 
         /** All results that the mailbox may give; none if the operation fails. */
         List<Value> results(Mailbox<Integer> in) {
-            boolean defined = operator.kind() == Kind.ANY ? in.exists(m -> m == 1) : !in.isEmpty();
+            boolean defined = operator.kind() == Kind.ANY ? in.exists(m -> m == 1) : 1 <= k && k <= in.size();
             if (!defined) {
                 return List.of();
             }
             return switch (operator.kind()) {
                 case MIN -> List.of(value(in.min()));
                 case MAX -> List.of(value(in.max()));
+                case SMALLEST -> List.of(value(in.smallest(k)));
                 case SMALLEST_MOST_OFTEN -> List.of(value(in.smallestMostOften()));
                 case ARG_MAX -> senders(in, in.maxBy(m -> m));
                 case ANY -> senders(in, in.any(m -> m == 1));

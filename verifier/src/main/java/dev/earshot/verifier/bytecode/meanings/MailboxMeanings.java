@@ -88,6 +88,8 @@ final class MailboxMeanings {
                 mailbox,
                 "smallestMostOften()",
                 call -> extreme(call, MailboxOperator.Kind.SMALLEST_MOST_OFTEN, "mostOften"));
+        table.add(mailbox, "smallest(int)", MailboxMeanings::smallest);
+        table.add(mailbox, "smallest(int, Term)", MailboxMeanings::smallest);
         table.add(mailbox, "maxBy(IntTerm)", MailboxMeanings::largest);
         table.add(mailbox, "maxBy(IntTerm, Term)", MailboxMeanings::largestOfLargest);
         table.add(mailbox, "iterator()", Loop::iterator);
@@ -232,6 +234,7 @@ final class MailboxMeanings {
                 "best",
                 among,
                 ordered(call, second).term(),
+                Terms.integer(1),
                 q);
         return message(call, best);
     }
@@ -265,6 +268,22 @@ final class MailboxMeanings {
         return result;
     }
 
+    private static Val smallest(Call call) {
+        Term rank = call.term(1, Sort.INT);
+        Var q = sender(call);
+        call.require(
+                Terms.and(Terms.le(Terms.integer(1), rank), Terms.le(rank, Terms.count(q, from(call, q)))),
+                "k is from 1 to the number of messages where smallest(k) is called");
+        Val key = call.arguments().size() == 2 ? message(call, q) : key(call, 2, dev.earshot.specs.Term.class, q);
+        if (key instanceof Val.Poison) {
+            return key;
+        }
+        Datum.Atom atom = ordered(call, key);
+        Term result = operator(call, MailboxOperator.Kind.SMALLEST, "smallest", from(call, q), atom.term(), rank, q);
+        call.machine().model.ranges().tell((Function) ((Apply) result).symbol(), (Class<?>) atom.type());
+        return Val.of(result, atom.type());
+    }
+
     /** What is compared, which must have an order. */
     private static Datum.Atom ordered(Call call, Val key) {
         Datum datum = call.datum(key);
@@ -278,24 +297,27 @@ final class MailboxMeanings {
     }
 
     private static Term operator(Call call, MailboxOperator.Kind kind, String name, Term key, Var q) {
-        return operator(call, kind, name, from(call, q), key, q);
+        return operator(call, kind, name, from(call, q), key, Terms.integer(1), q);
     }
 
     /**
      * The result of an operator on the messages of those senders q for which {@code member} holds. Those whose result the mailbox
      * determines are shared; choices are made anew each time.
      */
-    private static Term operator(Call call, MailboxOperator.Kind kind, String name, Term member, Term key, Var q) {
+    private static Term operator(
+            Call call, MailboxOperator.Kind kind, String name, Term member, Term key, Term rank, Var q) {
         Target target = call.machine().target;
         Set<Var> free = new LinkedHashSet<>(List.of(target.process.orElseThrow()));
         free.addAll(member.free());
         free.addAll(key.free());
+        free.addAll(rank.free());
         free.remove(q);
         List<Var> receivers = List.copyOf(free);
         boolean chooses = kind == MailboxOperator.Kind.ANY || kind == MailboxOperator.Kind.ARG_MAX;
         for (MailboxOperator known : target.operators) {
             if (!chooses
                     && known.kind() == kind
+                    && known.rank() == rank
                     && known.receivers().equals(receivers)
                     && Rewriting.substitute(known.member(), known.sender(), q) == member
                     && Rewriting.substitute(known.key(), known.sender(), q) == key) {
@@ -305,7 +327,7 @@ final class MailboxMeanings {
         List<Sort> sorts = receivers.stream().map(Var::sort).toList();
         Sort result = chooses ? Sort.PID : key.sort();
         Function function = Function.of(call.machine().model.unused(name), sorts, result, Role.OPERATOR);
-        MailboxOperator operator = new MailboxOperator(kind, function, receivers, q, member, key);
+        MailboxOperator operator = new MailboxOperator(kind, function, receivers, q, member, key, rank);
         target.operators.add(operator);
         return operator.result();
     }
