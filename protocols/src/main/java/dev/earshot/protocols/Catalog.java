@@ -4,6 +4,7 @@ import dev.earshot.protocols.agreement.ApproximateAgreement;
 import dev.earshot.protocols.agreement.EarlyStopping;
 import dev.earshot.protocols.agreement.FloodMin;
 import dev.earshot.protocols.agreement.FloodSet;
+import dev.earshot.protocols.agreement.KSetFloodMin;
 import dev.earshot.protocols.agreement.LatticeAgreement;
 import dev.earshot.protocols.agreement.Renaming;
 import dev.earshot.protocols.agreement.SetAgreement;
@@ -91,6 +92,10 @@ public final class Catalog {
                     "at most k values are decided: the smallest heard, once fewer than k are missing",
                     n -> Map.of("k", Math.min(2, n))),
             new Entry(
+                    KSetFloodMin.class,
+                    "at most k values are decided: the smallest heard in f/k + 1 rounds",
+                    Catalog::twoValues),
+            new Entry(
                     EarlyStopping.class,
                     "FloodMin that decides after two rounds if nobody crashes",
                     n -> Map.of("f", Math.min(2, n - 1))),
@@ -153,6 +158,14 @@ public final class Catalog {
 
     private static Entry entry(Class<?> type, String description) {
         return new Entry(type, description, n -> Map.of());
+    }
+
+    /** Two crashes and two values, if there are more processes. */
+    private static Map<String, Integer> twoValues(int n) {
+        Map<String, Integer> parameters = new LinkedHashMap<>();
+        parameters.put("f", Math.min(2, n - 1));
+        parameters.put("k", n > 2 ? 2 : 1);
+        return parameters;
     }
 
     /** T and E so that it is OneThirdRule. */

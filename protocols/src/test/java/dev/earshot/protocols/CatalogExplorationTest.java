@@ -2,6 +2,7 @@ package dev.earshot.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.protocols.agreement.KSetFloodMin;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.Explorer;
@@ -78,6 +79,19 @@ class CatalogExplorationTest {
         assertThat(exploration.summary().tally().states()).isEqualTo(132);
         assertThat(Explorer.explore(floodMin, ExplorationOptions.of(4).withRounds(6)))
                 .isInstanceOf(Exploration.Holds.class);
+    }
+
+    @Test
+    void flood_min_for_three_values_is_explored_as_it_is_not_proved() {
+        Protocol<KSetFloodMin<Integer>> stated = Protocol.of(() -> new KSetFloodMin<Integer>(3, 3));
+        Protocol<?> protocol =
+                stated.withClaims(spec -> spec.include(stated.spec(), name -> !name.equals("1 <= k <= 2")));
+
+        Exploration exploration = Explorer.explore(
+                protocol, ExplorationOptions.of(4).withValues(4).withClaims("at most k values are decided"));
+
+        assertThat(exploration).isInstanceOf(Exploration.Holds.class);
+        assertThat(exploration.summary().tally().states()).isEqualTo(3928);
     }
 
     private static void assertHolds(String name, int n, long states, String strength) {
@@ -174,6 +188,11 @@ class CatalogExplorationTest {
                         Set.of(Keeps.ROUND_NUMBER, Keeps.ALIVE, Keeps.COORDINATOR, Keeps.ONE_COORDINATOR)),
                 Arguments.of(
                         "FloodSet", 2, ExplorationOptions.of(2).withRounds(3), Set.of(Keeps.ROUND_NUMBER, Keeps.ALIVE)),
+                Arguments.of(
+                        "KSetFloodMin",
+                        3,
+                        ExplorationOptions.of(3).withValues(2).withRounds(2),
+                        Set.of(Keeps.ROUND_NUMBER, Keeps.ALIVE)),
                 Arguments.of("LatticeAgreement", 2, ExplorationOptions.of(2), Set.of()),
                 Arguments.of("ApproximateAgreement", 3, ExplorationOptions.of(3), Set.of()),
                 Arguments.of("DijkstraRing", 2, ExplorationOptions.of(2), Set.of()),
@@ -259,6 +278,7 @@ class CatalogExplorationTest {
                         "PhaseKing",
                         "PbftView",
                         "FloodSet",
+                        "KSetFloodMin",
                         "ApproximateAgreement");
     }
 
@@ -271,6 +291,7 @@ class CatalogExplorationTest {
         "BenOr, 2",
         "FloodMin, 3",
         "FloodSet, 2",
+        "KSetFloodMin, 2",
         "AlteredAte, 2",
         "PhaseKing, 2",
         "PbftView, 2",

@@ -34,6 +34,7 @@ class ExampleRunsTest {
         "PhaseKing, 5",
         "PbftView, 4",
         "FloodSet, 4",
+        "KSetFloodMin, 4",
         "LatticeAgreement, 3",
         "ApproximateAgreement, 4",
         "DijkstraRing, 4",
@@ -76,6 +77,15 @@ class ExampleRunsTest {
     void the_input_of_who_is_down_from_the_start_is_missing_in_all_vectors() {
         assertThat(after(start("FloodSet", 4, 5, 6), 2, HeardOfSets.same(3, PidSet.ofBits(0b101))))
                 .containsOnly("[4,-,6]");
+    }
+
+    @Test
+    void one_crash_in_each_of_two_rounds_leaves_two_values() {
+        Lockstep<?> run = start("KSetFloodMin", 1, 2, 3, 4);
+        run.step(HeardOfSets.same(4, PidSet.ofBits(0b1110)).with(Pid.of(1), PidSet.all(4)));
+
+        assertThat(after(run, 1, HeardOfSets.same(4, PidSet.ofBits(0b1100)).with(Pid.of(2), PidSet.ofBits(0b1110))))
+                .containsExactly("2", "2", "1", "2");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,7 +44,13 @@ class NecessityTest {
     @ParameterizedTest
     @MethodSource("entries")
     void an_invariant_left_out_is_missed(Entry entry) {
-        assertThat(idle(entry.load(3, Map.of()))).isEmpty();
+        List<String> idle = new ArrayList<>(idle(entry.load(3, Map.of())));
+        if (entry.name().equals("KSetFloodMin")) {
+            // it has an invariant for each k, and the default is 2
+            idle.retainAll(idle(entry.load(3, Map.of("k", 1))));
+        }
+
+        assertThat(idle).isEmpty();
     }
 
     private static <P extends RoundProcess<?, ?>> List<String> idle(Protocol<P> protocol) {

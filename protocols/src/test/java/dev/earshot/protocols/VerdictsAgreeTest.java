@@ -97,7 +97,7 @@ class VerdictsAgreeTest {
                     "FailureDetector",
                     "ZabDiscovery",
                     "GossipCounter" -> 2;
-            case "ChandraToueg", "NewAlgorithm", "LatticeAgreement", "FloodSet", "DijkstraRing" -> 3;
+            case "ChandraToueg", "NewAlgorithm", "LatticeAgreement", "FloodSet", "KSetFloodMin", "DijkstraRing" -> 3;
             case "Ute" -> 5;
             default -> 4;
         };

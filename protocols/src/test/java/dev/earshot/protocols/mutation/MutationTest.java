@@ -47,6 +47,7 @@ class MutationTest {
             "PhaseKing",
             "PbftView",
             "FloodSet",
+            "KSetFloodMin",
             "LatticeAgreement",
             "ApproximateAgreement",
             "DijkstraRing",
