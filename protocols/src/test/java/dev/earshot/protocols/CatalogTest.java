@@ -93,11 +93,12 @@ class CatalogTest {
                 .hasMessage("n = 0; there is at least one process");
     }
 
-    /** The table that the README shows. */
+    /** The table that the README shows, with the proofs that {@link CatalogProofTest} has recorded. */
     @Test
     void the_table_of_protocols_is_up_to_date() throws IOException {
-        String table = "| protocol | what it is | rounds per phase | safe | parameters |\n|---|---|---|---|---|\n"
-                + Catalog.entries().stream().map(CatalogTest::row).collect(Collectors.joining());
+        String table =
+                "| protocol | what it is | rounds per phase | safe | parameters | proved | effort |\n|---|---|---|---|---|---|---|\n"
+                        + Catalog.entries().stream().map(CatalogTest::row).collect(Collectors.joining());
         if (Boolean.getBoolean("golden.update")) {
             Files.createDirectories(TABLE.getParent());
             Files.writeString(TABLE, table);
@@ -124,12 +125,16 @@ class CatalogTest {
         };
         return String.format(
                 Locale.ROOT,
-                "| [%s](docs/protocols/%s.md) | %s | %d | %s | %s |\n",
+                "| [%s](docs/protocols/%s.md) | %s | %d | %s | %s | %d | %.1f |\n",
                 entry.name(),
                 entry.name(),
                 entry.description(),
                 entry.load(4, Map.of()).rounds().size(),
                 safe,
-                parameters);
+                parameters,
+                Golden.lines("proofs/" + entry.name() + ".txt").stream()
+                        .filter(line -> line.startsWith("PROVED"))
+                        .count(),
+                Long.parseLong(Golden.lines("proofs/" + entry.name() + ".units").get(0)) / 1e6);
     }
 }
