@@ -159,7 +159,9 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         List<Function> parameters = model.parameters();
         parameters.forEach(parameter -> arguments.add(Val.integer(Terms.apply(parameter))));
         String descriptor = "(" + String.join("", Collections.nCopies(parameters.size(), "I")) + ")V";
+        machine.target.inConstructor = true;
         run(protocol.type(), "<init>", descriptor, arguments, heap);
+        machine.target.inConstructor = false;
         model.parameterFields().forEach((field, parameter) -> {
             Val value = heap.remove(field);
             if (value == null || Numbers.term(value) != Terms.apply(parameter)) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class DerivedConstantsTest {
     /** With f = 3000 the limit wraps around to a negative number. */
-    static class Scaled extends RoundProcess<Void, Boolean> {
+    static class Scaled extends RoundProcess<Integer, Boolean> {
         @Parameter("the factor")
         final int f;
 
@@ -33,7 +33,7 @@ class DerivedConstantsTest {
         }
 
         @Override
-        protected void init(Void input) {}
+        protected void init(Integer input) {}
 
         @Override
         protected List<Round<?>> rounds() {
@@ -129,5 +129,14 @@ class DerivedConstantsTest {
         assertThat(exitCode(
                         () -> new Guarded(1), spec -> spec.constrain("small", p -> p.f >= 0 && p.limit <= 5_000_000)))
                 .isIn(1, 2);
+    }
+
+    @Test
+    void a_claim_may_read_the_constant() {
+        assertThat(exitCode(spec -> {
+                    spec.constrain("small", p -> p.f >= 0 && p.f <= 5);
+                    spec.invariant("positive", g -> g.forAll(p -> p.limit >= 0));
+                }))
+                .isZero();
     }
 }

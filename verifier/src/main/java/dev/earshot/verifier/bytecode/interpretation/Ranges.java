@@ -73,10 +73,10 @@ public final class Ranges {
         }
     }
 
-    /** Takes the type of what a function gives. */
+    /** Takes the type of what a function gives. Calls on several branches may share it, so the widest type counts. */
     public void tell(Function function, Class<?> type) {
         if (function.result() == Sort.INT) {
-            known.put(function, of(type));
+            known.merge(function, of(type), (one, other) -> one.contains(other) ? one : other);
         }
     }
 
@@ -200,7 +200,8 @@ public final class Ranges {
         List<Term> terms = new ArrayList<>(List.of(Terms.n(), Vocabulary.phase()));
         parameters.forEach(parameter -> terms.add(Terms.apply(parameter)));
         List<Term> processes = new ArrayList<>();
-        target.process.ifPresent(processes::add);
+        // the obligations of a constructor go into claims too, where there is no input
+        target.process.filter(process -> !target.inConstructor).ifPresent(processes::add);
         path.elements().stream().filter(element -> element.sort() == Sort.PID).forEach(processes::add);
         Role role = target.kind == Target.Kind.INIT ? Role.ENVIRONMENT : Role.STATE;
         for (Object symbol : known.keySet()) {

@@ -69,6 +69,9 @@ public final class Target {
     /** Of an update. */
     public final Received received;
 
+    /** Whether the constructor is being read, and not yet {@code init}. */
+    public boolean inConstructor;
+
     public final List<Definedness> defined = new ArrayList<>();
     public final List<MailboxOperator> operators = new ArrayList<>();
     public final List<Coin> coins = new ArrayList<>();
