@@ -66,7 +66,18 @@ public final class Weakening<P extends RoundProcess<?, ?>> {
 
     /** Each assumption in turn, while the others stay. */
     public List<Weakened> all() {
-        return protocol.spec().assumptions().stream().map(this::weakened).toList();
+        List<Assumption<P>> assumptions = protocol.spec().assumptions();
+        if (assumptions.isEmpty()) {
+            return List.of();
+        }
+        // to drop an assumption would drop its refusal too
+        Optional<Trial> refused = verifier.verify(protocol, claims).refusals().stream()
+                .findFirst()
+                .map(it -> new Trial(Sweep.Finding.UNKNOWN, "as stated it is refused: " + it.text(), Optional.empty()));
+        return assumptions.stream()
+                .map(it -> refused.map(trial -> new Weakened(it.name(), trial, Map.of(), List.of()))
+                        .orElseGet(() -> weakened(it)))
+                .toList();
     }
 
     private Weakened weakened(Assumption<P> assumption) {

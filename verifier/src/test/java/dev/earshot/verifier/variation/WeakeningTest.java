@@ -117,4 +117,15 @@ class WeakeningTest {
         assertThat(found.without().finding()).isEqualTo(Finding.UNKNOWN);
         assertThat(found.without().detail()).isEqualTo("\"alike\" is REFUTED n=2");
     }
+
+    @Test
+    void an_assumption_that_is_refused_is_not_called_needless() {
+        Weakened found = weakened(spec -> {
+                    spec.assume("nothing is altered", g -> g.forAll(p -> g.safelyHeardCount(p) == g.heardCount(p)));
+                    spec.assume(PerRound.noSplit());
+                })
+                .get(0);
+
+        assertThat(found.without().finding()).isEqualTo(Finding.UNKNOWN);
+    }
 }
