@@ -69,6 +69,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private long highest;
     private long now;
     private int live;
+    private long lastCleared = System.nanoTime();
     /** Of the undecided; null if it is not known. */
     private Name lowest;
 
@@ -174,7 +175,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * A member that is full must not stay so for ever. Its oldest instance gives way if others have left it. And an instance below all of its
+     * A member that is full must not stay so for ever. Old instances that others have left give way to later proposals. And an instance below all of its
      * own gets a place of the reserve: members that are full of different instances then meet in the lowest.
      */
     private boolean hasRoom(Name name) {
@@ -184,11 +185,14 @@ final class Groups<P extends RoundProcess<?, ?>> {
         if (!isAdmitted()) {
             return false;
         }
-        Undecided oldest = undecided.values().iterator().next();
-        MemberMachine<P> machine = machines.get(oldest.name.group());
-        if (now - oldest.since > HOPE && machine.isDeserted(oldest.name.instance())) {
-            machine.abandon(oldest.name.instance());
-            return true;
+        if (now - lastCleared > HOPE) {
+            lastCleared = now;
+            for (Undecided it : undecided.values()) {
+                MemberMachine<P> machine = machines.get(it.name.group());
+                if (now - it.since > HOPE && machine.isDeserted(it.name.instance())) {
+                    machine.abandon(it.name.instance());
+                }
+            }
         }
         lowest = lowest == null ? Collections.min(undecided.keySet(), IN_ORDER) : lowest;
         return undecided.size() < 2 * config.mostInstances() && IN_ORDER.compare(name, lowest) < 0;
