@@ -2,10 +2,14 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.protocols.Catalog;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import dev.earshot.runtime.experiment.Models;
+import dev.earshot.runtime.node.Member;
+import dev.earshot.runtime.node.MemberBuilder;
 import dev.earshot.runtime.tls.KeyFiles;
+import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Endpoint;
 import dev.earshot.runtime.worker.Worker;
 import java.io.IOException;
@@ -22,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -152,6 +157,36 @@ class DeploymentTest {
 
         assertThat(ran.exit()).as(ran.both()).isOne();
         assertThat(ran.out()).contains("FloodMin.", "replay:");
+    }
+
+    @Test
+    void a_client_finds_members_that_disagree() throws IOException {
+        GroupConfig group = GroupConfig.read(Loopback.write(
+                folder, 2, "protocol = FloodMin\nparameters.f = 1\npolicy { synchronous = true, timeout = 1ms }"));
+        Carrier cut = new Carrier() {
+            @Override
+            public void open(Consumer<byte[]> frames, Consumer<RuntimeException> failed) {}
+
+            @Override
+            public void send(int to, byte[] frame) {}
+
+            @Override
+            public void close() {}
+        };
+        MemberBuilder<Object, Object, ?> builder = Member.ofAny(
+                        Catalog.find("FloodMin").orElseThrow().load(2, Map.of("f", 1)))
+                .carrier(cut)
+                .firstStart(true);
+        Member<?, ?> first = builder.join(group, "p0");
+        Member<?, ?> second = builder.join(group, "p1");
+
+        try (first;
+                second) {
+            assertThat(earshot("propose group.conf --inputs 4,4").exit()).isZero();
+            assertThat(earshot("propose group.conf --inputs 4,5").out())
+                    .startsWith("REFUTED  FloodMin.agreement")
+                    .contains("p0: 4", "p1: 5");
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What became of the instances of a run, added up as they end, on whatever thread they do. */
 final class InstanceCounts {
@@ -68,14 +69,14 @@ final class InstanceCounts {
             first = decisions;
         }
         decided++;
-        String values = (decisions.values().isEmpty()
-                        ? decisions.outcomes().stream()
-                                .flatMap(outcome -> outcome.value().stream())
-                                .limit(1)
-                        : decisions.values().stream())
-                .map(StateFields::show)
-                .sorted()
-                .collect(Collectors.joining(" and "));
+        // a client has no record, and results that members remember from before are not among its values
+        Stream<String> shown = decisions.record().isEmpty()
+                ? decisions.outcomes().stream()
+                        .flatMap(outcome -> outcome.value().stream())
+                        .map(StateFields::show)
+                        .distinct()
+                : decisions.values().stream().map(StateFields::show);
+        String values = shown.sorted().collect(Collectors.joining(" and "));
         results.merge(values.isEmpty() ? "nothing" : values, 1, Integer::sum);
         decisions.outcomes().stream()
                 .mapToInt(outcome -> outcome.round() + 1)

@@ -32,9 +32,7 @@ record Proposer(
         long start = console.clock().getAsLong();
         int proposed = 0;
         try (Progress progress = new Progress(console, "instances", instances)) {
-
             while (!tally.isOver() && !stop.getAsBoolean() && console.clock().getAsLong() - start < limit.toNanos()) {
-
                 boolean all = proposed == instances;
                 if (places.tryAcquire(all ? inFlight : 1, PATIENCE, TimeUnit.NANOSECONDS)) {
                     if (all) {

@@ -30,9 +30,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -69,6 +71,7 @@ public final class ProcessGroup implements AutoCloseable {
     private final ScheduledExecutorService operator =
             Executors.newSingleThreadScheduledExecutor(Daemons.named("earshot-operator"));
     private final List<Proposed> proposed = new ArrayList<>();
+    private final Set<Integer> killed = ConcurrentHashMap.newKeySet();
     private Client client;
     private long first = 1;
     private volatile boolean failed;
@@ -191,6 +194,7 @@ public final class ProcessGroup implements AutoCloseable {
 
     private void happen(int index) {
         if (incidents.get(index) instanceof Incident.Crash crash) {
+            killed.add(crash.process());
             children.kill(crash.process());
         }
         children.tell(index);
@@ -269,10 +273,18 @@ public final class ProcessGroup implements AutoCloseable {
             recorders.get(i).replay(watch);
             Optional<Decisions<Object>> told = Optional.ofNullable(
                     some.get(i).decisions().exceptionally(cancelled -> null).join());
-            Optional<Decisions<Object>> decisions = recorded(lowest + i, told, recorders.get(i));
+            Optional<Decisions<Object>> decisions =
+                    recorded(lowest + i, told, recorders.get(i)).filter(this::isWhole);
             each.accept(new Examined(decisions, watch.broken(), watch.looked()));
         }
         return traffic;
+    }
+
+    /** The client does not wait for a process that is silent; but only one that is killed in this run may lack a result. */
+    private boolean isWhole(Decisions<Object> decisions) {
+        List<Decisions.Outcome<Object>> outcomes = decisions.outcomes();
+        return outcomes.stream().anyMatch(it -> it.failure().isPresent())
+                || IntStream.range(0, n).allMatch(p -> outcomes.get(p).value().isPresent() || killed.contains(p));
     }
 
     /** What was told, and the failures that were recorded: nobody is told of one that comes after a result. */
