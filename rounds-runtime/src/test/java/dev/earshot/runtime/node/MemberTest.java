@@ -50,6 +50,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -136,7 +137,8 @@ class MemberTest {
 
     private MemberStatus until(int p, Predicate<MemberStatus> condition) {
         return Stream.generate(() -> {
-                    java.util.concurrent.locks.LockSupport.parkNanos(2_000_000);
+                    LockSupport.parkNanos(2_000_000);
+                    assertThat(Thread.interrupted()).as("the time is up").isFalse();
                     return get(members.get(p).status());
                 })
                 .filter(condition)
