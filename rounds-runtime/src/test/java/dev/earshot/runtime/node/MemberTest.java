@@ -226,6 +226,8 @@ class MemberTest {
         Files.delete(folder.resolve("journal/p0/journal"));
 
         start(0, 2);
+        // they meet before p2 hears of instance 2, so only p1 can name the right floor
+        until(0, it -> it.peers().get(2).silentMillis() >= 0);
         CompletionStage<String> forgetful = members.get(0).propose(2, "second");
         CompletionStage<String> ignorant = members.get(2).propose(2, "second");
         until(2, it -> it.round() > 8 || it.undecided() == 0);
