@@ -29,15 +29,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("dev.earshot.runtime.akka..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("akka..", "com.typesafe..", "scala..");
-
-    @ArchTest
-    static final ArchRule only_what_runs_members_logs = noClasses()
-            .that()
-            .resideOutsideOfPackages("dev.earshot.runtime.akka..", "dev.earshot.runtime.node")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("org.slf4j..");
+            .resideInAnyPackage("akka..", "com.typesafe..", "scala..", "org.slf4j..");
 
     @ArchTest
     static final ArchRule only_the_tls_package_sees_bouncy_castle = noClasses()

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.akka.cluster.MemberLog;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.metrics.Meters;
 import dev.earshot.runtime.policy.RoundPolicy;
@@ -23,7 +24,7 @@ public final class MemberBuilder<I, O, P extends RoundProcess<?, ?>> {
     Class<?> values = Integer.class;
     RoundPolicy policy;
     LongFunction<? extends I> joining;
-    Consumer<String> notices = Notices.LOG::info;
+    Consumer<String> notices = MemberLog::info;
     Carrier carrier;
     Disk disk;
     Meters meters;

@@ -2,6 +2,7 @@ package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.akka.cluster.ClusterCarrier;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.akka.cluster.MemberLog;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.ProcessContext;
@@ -200,7 +201,7 @@ final class Node<P extends RoundProcess<?, ?>> {
             Connection.to(process, config.members().get(process), tls, wire.owner(process))
                     .close();
         } catch (IOException e) {
-            Notices.LOG.debug("p{} does not answer yet: {}", process, e.toString());
+            MemberLog.debug(() -> "p" + process + " does not answer yet: " + e);
         }
     }
 
@@ -273,7 +274,7 @@ final class Node<P extends RoundProcess<?, ?>> {
             if (failure == null) {
                 stopped.complete(null);
             } else {
-                Notices.LOG.warn("p{} stops", self, failure);
+                MemberLog.warn("p" + self + " stops", failure);
                 stopped.completeExceptionally(failure);
             }
         }
@@ -341,15 +342,8 @@ final class Node<P extends RoundProcess<?, ?>> {
         } else if (reply.kind() == Reply.Kind.FAILED) {
             notices.complain("gives up instance " + reply.instance() + ": " + reply.value());
         }
-        if (Notices.LOG.isDebugEnabled()) {
-            Notices.LOG.debug(
-                    "p{} group={} instance={} round={} {}",
-                    self,
-                    reply.group(),
-                    reply.instance(),
-                    reply.kind() == Reply.Kind.OUTPUT ? reply.number() + 1 : "-",
-                    reply.kind());
-        }
+        MemberLog.debug(() -> "p" + self + " group=" + reply.group() + " instance=" + reply.instance() + " round="
+                + (reply.kind() == Reply.Kind.OUTPUT ? reply.number() + 1 : "-") + " " + reply.kind());
     }
 
     private void arrived(byte[] frame) {

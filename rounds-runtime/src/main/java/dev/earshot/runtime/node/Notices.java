@@ -4,13 +4,9 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What a member tells its operator. Thread-safe. */
 final class Notices {
-    static final Logger LOG = LoggerFactory.getLogger(Notices.class.getPackageName());
-
     private static final int MOST_A_MINUTE = 20;
     private static final int LONGEST = 600;
 

@@ -1,0 +1,29 @@
+package dev.earshot.runtime.akka.cluster;
+
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The log of members. It goes where Akka's does: to SLF4J. */
+public final class MemberLog {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.earshot.runtime.node");
+
+    private MemberLog() {}
+
+    /** Logs a line, which is made only if somebody reads it. */
+    public static void debug(Supplier<String> line) {
+        if (LOG.isDebugEnabled()) {
+            LOG.debug(line.get());
+        }
+    }
+
+    /** Logs what an operator should know. */
+    public static void info(String line) {
+        LOG.info(line);
+    }
+
+    /** Logs a failure. */
+    public static void warn(String line, Throwable failure) {
+        LOG.warn(line, failure);
+    }
+}
