@@ -1,5 +1,6 @@
 package dev.earshot.runtime.akka;
 
+import dev.earshot.runtime.wire.Daemons;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -16,14 +17,7 @@ final class Alarm implements AutoCloseable {
 
     Alarm() {
         clock = new ScheduledThreadPoolExecutor(
-                1,
-                task -> {
-                    Thread thread = new Thread(task, "earshot-alarm");
-                    // a forgotten group keeps no JVM alive
-                    thread.setDaemon(true);
-                    return thread;
-                },
-                new ThreadPoolExecutor.DiscardPolicy());
+                1, Daemons.named("earshot-alarm"), new ThreadPoolExecutor.DiscardPolicy());
         clock.setRemoveOnCancelPolicy(true);
     }
 

@@ -86,7 +86,7 @@ public enum Key {
             "same",
             "same, or " + Models.LOSSES),
     /** How long rounds stay open. */
-    TIMEOUT("timeout", "How long rounds stay open", "backoff(100ms, factor 2, cap 2s)", Models.TIMEOUTS),
+    TIMEOUT("timeout", "How long rounds stay open", Policies.USUAL_TIMEOUT, Models.TIMEOUTS),
     /** Whether a round may close before that. */
     CLOSE("close", "Whether a round may close before that", "enough", Policies.CLOSINGS),
     /** When a process that is behind closes its round. */

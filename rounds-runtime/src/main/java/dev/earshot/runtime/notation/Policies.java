@@ -29,6 +29,9 @@ public final class Policies {
     private static final List<Closing> NAMED =
             List.of(Closing.ENOUGH, Closing.ALL, Closing.quorum(), Closing.COORDINATOR, Closing.TIMEOUT_ONLY);
 
+    /** The timeouts where none are given. */
+    public static final String USUAL_TIMEOUT = "backoff(100ms, factor 2, cap 2s)";
+
     private Policies() {}
 
     /** How long rounds stay open, in one of the forms of {@link #TIMEOUTS}. */

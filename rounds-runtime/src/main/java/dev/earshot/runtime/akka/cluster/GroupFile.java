@@ -169,7 +169,7 @@ final class GroupFile {
 
     private RoundPolicy policy() {
         RoundPolicy policy = RoundPolicy.of(
-                        notation("timeout", "backoff(100ms, factor 2, cap 2s)", Policies::timeout, Policies.TIMEOUTS))
+                        notation("timeout", Policies.USUAL_TIMEOUT, Policies::timeout, Policies.TIMEOUTS))
                 .withClosing(notation("close", "enough", Policies::closing, Policies.CLOSINGS))
                 .withCatchUp(notation("catch-up", "first", Policies::catchUp, Policies.CATCH_UPS));
         return section.hasPath("synchronous") && section.getBoolean("synchronous")

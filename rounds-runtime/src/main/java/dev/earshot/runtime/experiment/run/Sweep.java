@@ -5,6 +5,7 @@ import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.StoppingRule;
 import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
@@ -157,11 +158,7 @@ public final class Sweep {
     }
 
     private void together(int threads, Progress progress) throws InterruptedException {
-        ExecutorService pool = Executors.newFixedThreadPool(threads, task -> {
-            Thread thread = new Thread(task, "earshot-experiment");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("earshot-experiment"));
         try {
             CompletionService<Run> service = new ExecutorCompletionService<>(pool);
             int earlier = results.count();
