@@ -29,6 +29,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
@@ -135,13 +136,19 @@ public final class RunCommand extends Question {
     /** Gives how long the instances took, without the start of the JVMs. */
     private long onProcesses(Console console, Setting setting, List<Object> values, InstanceCounts tally)
             throws InterruptedException {
-        try (ProcessGroup jvms =
-                ProcessGroup.start(setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight), 3)) {
+        try (ProcessGroup jvms = ProcessGroup.start(
+                setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, inFlight), Collections.nCopies(3, values))) {
             jvms.begin();
             long start = console.clock().getAsLong();
             new Proposer(jvms::propose, values, instances, inFlight, setting.limit(), this::isInterrupted)
                     .run(new InstanceCounts(), console);
             long nanos = console.clock().getAsLong() - start;
+            jvms.down()
+                    .forEach(
+                            p -> console.err()
+                                    .println(
+                                            "note: " + p
+                                                    + " was killed and was not back when the run ended, so nobody waited for its results"));
             jvms.examine(it -> {
                 tally.begin();
                 tally.looked(tally.looked().plus(it.looked()));
@@ -150,6 +157,9 @@ public final class RunCommand extends Question {
                                 run -> tally.add(null, new ClaimBrokenException(run)),
                                 () -> it.decisions().ifPresent(decisions -> tally.add(decisions, null)));
             });
+            if (jvms.isStuck()) {
+                tally.stuck();
+            }
             return nanos;
         }
     }

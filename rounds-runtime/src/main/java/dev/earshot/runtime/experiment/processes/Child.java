@@ -36,6 +36,8 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     /** In the place of an incident: the network is as set from now on. */
     static final int BEGIN = -1;
 
+    static final String ACKNOWLEDGED = "incident ";
+
     /** What all children of a group are to run. */
     record Order(SettingText setting, List<String> classPath, String directory, long seed) {}
 
@@ -109,7 +111,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
     }
 
     static String acknowledgement(int incident) {
-        return "incident " + incident + " has happened";
+        return ACKNOWLEDGED + incident + " has happened";
     }
 
     /** The parent kills it. */

@@ -87,8 +87,11 @@ final class Children implements AutoCloseable {
     synchronized Optional<String> failure() {
         return IntStream.range(0, running.length)
                 .filter(p -> running[p] != null && !running[p].isAlive())
-                .mapToObj(p -> "the JVM of p" + p + " has ended by itself: "
-                        + said(p).lines().reduce("it said nothing", (earlier, later) -> later))
+                .mapToObj(
+                        p -> "the JVM of p" + p + " has ended by itself with exit code " + running[p].exitValue() + ": "
+                                + said(p).lines()
+                                        .filter(line -> !line.startsWith(Child.ACKNOWLEDGED))
+                                        .reduce("it said nothing", (earlier, later) -> later))
                 .findFirst();
     }
 

@@ -51,6 +51,8 @@ public final class ProcessGroup implements AutoCloseable {
     private static final int MOST_PROCESSES = 32;
     private static final Duration START = Duration.ofMinutes(3);
     private static final Duration WARM_UP = Duration.ofSeconds(3);
+    /** To execute an instance again may take so long, and a millisecond for each round of each process. */
+    private static final Duration REPLAY = Duration.ofSeconds(5);
     /** The records of so many instances are in memory at a time. */
     private static final int AT_ONCE = 50_000;
 
@@ -72,6 +74,7 @@ public final class ProcessGroup implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Daemons.named("earshot-operator"));
     private final List<Proposed> proposed = new ArrayList<>();
     private final Set<Integer> killed = ConcurrentHashMap.newKeySet();
+    private final Patience patience = new Patience();
     private Client client;
     private long first = 1;
     private volatile boolean failed;
@@ -89,10 +92,10 @@ public final class ProcessGroup implements AutoCloseable {
      *
      * @param seed of coins, and of all that is drawn of what goes wrong
      * @param mostInstances that are undecided at one time
-     * @param warmUp so many instances are run first, without faults and for three seconds at most; nobody looks at them
+     * @param warmUp the inputs of instances that are run first, without faults and for three seconds at most; nobody looks at them
      * @throws RefusedException if the algorithm cannot be run like this, or a JVM does not start
      */
-    public static ProcessGroup start(Setting setting, long seed, int mostInstances, int warmUp)
+    public static ProcessGroup start(Setting setting, long seed, int mostInstances, List<List<Object>> warmUp)
             throws InterruptedException {
         int n = setting.parameters().n();
         ProcessContext.check(setting.protocol(), n, setting.parameters().policy());
@@ -164,10 +167,10 @@ public final class ProcessGroup implements AutoCloseable {
         });
     }
 
-    private void warmUp(int instances) {
-        List<Object> inputs = setting.protocol().someInputs(n);
+    private void warmUp(List<List<Object>> instances) {
         long end = System.nanoTime() + WARM_UP.toNanos();
-        while (first <= instances && System.nanoTime() < end) {
+        while (first <= instances.size() && System.nanoTime() < end) {
+            List<Object> inputs = instances.get((int) first - 1);
             client.propose(first++, inputs)
                     .toCompletableFuture()
                     .completeOnTimeout(null, end - System.nanoTime(), TimeUnit.NANOSECONDS)
@@ -220,6 +223,20 @@ public final class ProcessGroup implements AutoCloseable {
         return decisions;
     }
 
+    /** Whether code had no end when it was {@linkplain #examine examined}. That instance and all later ones are undecided. */
+    public boolean isStuck() {
+        return patience.isLost();
+    }
+
+    /** The processes that were killed, and do not answer now. */
+    public List<Pid> down() {
+        return killed.stream()
+                .filter(p -> client.contacts().get(p).status().isEmpty())
+                .sorted()
+                .map(Pid::of)
+                .toList();
+    }
+
     /** Whether the code of a process has thrown. */
     public boolean hasFailed() {
         return failed;
@@ -270,21 +287,26 @@ public final class ProcessGroup implements AutoCloseable {
         for (int i = 0; i < some.size(); i++) {
             RunRecord record = recorders.get(i).record();
             CutWatch<P> watch = new CutWatch<>(protocol, record.inputs(), broken -> {});
-            recorders.get(i).replay(watch);
+            Recorder<P> recorder = recorders.get(i);
+            if (!patience.ends(() -> recorder.replay(watch), REPLAY.plusMillis((long) n * record.rounds()))) {
+                each.accept(new Examined(Optional.empty(), Optional.empty(), Looked.NOTHING));
+                continue;
+            }
             Optional<Decisions<Object>> told = Optional.ofNullable(
                     some.get(i).decisions().exceptionally(cancelled -> null).join());
             Optional<Decisions<Object>> decisions =
-                    recorded(lowest + i, told, recorders.get(i)).filter(this::isWhole);
+                    recorded(lowest + i, told, recorder).filter(it -> isWhole(it, killed));
             each.accept(new Examined(decisions, watch.broken(), watch.looked()));
         }
         return traffic;
     }
 
     /** The client does not wait for a process that is silent; but only one that is killed in this run may lack a result. */
-    private boolean isWhole(Decisions<Object> decisions) {
+    static boolean isWhole(Decisions<Object> decisions, Set<Integer> killed) {
         List<Decisions.Outcome<Object>> outcomes = decisions.outcomes();
         return outcomes.stream().anyMatch(it -> it.failure().isPresent())
-                || IntStream.range(0, n).allMatch(p -> outcomes.get(p).value().isPresent() || killed.contains(p));
+                || IntStream.range(0, outcomes.size())
+                        .allMatch(p -> outcomes.get(p).value().isPresent() || killed.contains(p));
     }
 
     /** What was told, and the failures that were recorded: nobody is told of one that comes after a result. */
@@ -321,6 +343,7 @@ public final class ProcessGroup implements AutoCloseable {
         if (client != null) {
             client.close();
         }
+        patience.close();
         children.close();
     }
 }

@@ -19,6 +19,7 @@ import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -111,7 +112,16 @@ final class RealRun {
     /** With a JVM for each process. Instances are judged when all have been killed, since their records are read then. */
     Measurements onProcesses(Setting setting, long seed) throws InterruptedException {
         try (ProcessGroup group = ProcessGroup.start(
-                setting, seed, Math.max(GroupBuilder.MOST_INSTANCES, parameters.instances()), WARM_UP)) {
+                setting,
+                seed,
+                Math.max(GroupBuilder.MOST_INSTANCES, parameters.instances()),
+                Collections.nCopies(
+                        WARM_UP,
+                        ProposedInputs.of(
+                                parameters.protocol(),
+                                parameters.n(),
+                                parameters.inputs(),
+                                new SplittableRandom(seed))))) {
             group.begin();
             start = clock.getAsLong();
             Map<Long, Finished> ended = new HashMap<>();

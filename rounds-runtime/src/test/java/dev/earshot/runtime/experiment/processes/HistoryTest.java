@@ -14,10 +14,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The look at what processes have recorded finds what a wrong recovery does. */
@@ -68,5 +72,32 @@ class HistoryTest {
 
         assertThatThrownBy(() -> ProcessGroup.recorded(1, Optional.of(told), recoveredWith(7)))
                 .hasMessageStartingWith("p0 told a result that is not in the record");
+    }
+
+    @Test
+    void only_a_process_that_was_killed_may_lack_a_result() {
+        Decisions<Object> told = Decisions.of(
+                1,
+                List.of(
+                        new Decisions.Outcome<>(Optional.of(7), 3, Optional.empty(), Optional.empty()),
+                        Decisions.Outcome.none()),
+                Optional.empty());
+
+        assertThat(ProcessGroup.isWhole(told, Set.of(1))).isTrue();
+        assertThat(ProcessGroup.isWhole(told, Set.of(0))).isFalse();
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void a_replay_without_an_end_is_left_behind() {
+        Semaphore never = new Semaphore(0);
+        try (Patience patience = new Patience()) {
+            assertThat(patience.ends(() -> {}, Duration.ofMinutes(1))).isTrue();
+            assertThat(patience.ends(never::acquireUninterruptibly, Duration.ofMillis(1)))
+                    .isFalse();
+            assertThat(patience.ends(() -> {}, Duration.ofMinutes(1))).isFalse();
+        } finally {
+            never.release();
+        }
     }
 }
