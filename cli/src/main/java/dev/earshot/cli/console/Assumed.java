@@ -1,10 +1,8 @@
 package dev.earshot.cli.console;
 
-import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
-import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
@@ -52,39 +50,13 @@ public final class Assumed {
         }
     }
 
-    /**
-     * The {@code given} condition that the initial state violates, or the first round that breaks an assumption,
-     * counted from 1.
-     */
+    /** Where the run first breaks what the specification assumes. */
     public static <P extends RoundProcess<?, ?>> Optional<String> broken(Protocol<P> protocol, Schedule schedule) {
-        Lockstep<P> run = schedule.start(protocol);
-        Optional<String> given = schedule.start().isPresent() ? Optional.empty() : protocol.brokenGiven(run.now());
-        if (given.isPresent()) {
-            return Optional.of("the initial state is not as given: \"" + given.get() + "\" is false of it");
-        }
-        for (int r = 0; r < schedule.rounds().size(); r++) {
-            run.now().hearing(schedule.rounds().get(r));
-            for (Assumption<P> assumption : protocol.spec().assumptions()) {
-                if (!assumption.allows(run.now())) {
-                    return Optional.of("round " + (r + 1) + " breaks the assumption \"" + assumption.name() + "\"");
-                }
-            }
-            // the code of the last round may throw, which is then what the run shows
-            if (r + 1 < schedule.rounds().size()
-                    && !isDone(run, schedule.rounds().get(r))) {
-                return Optional.empty();
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Does a round; not where code threw now that did not before. */
-    private static boolean isDone(Lockstep<?> run, HeardOfSets sets) {
         try {
-            run.step(sets);
-            return true;
+            return schedule.brokenAssumption(protocol, protocol.spec().assumptions());
         } catch (StepException e) {
-            return false;
+            // code threw now that did not before
+            return Optional.empty();
         }
     }
 }

@@ -85,19 +85,24 @@ public record Schedule(
         return new Schedule(protocol, parameters, inputs, coordinators, coins, rounds.subList(0, count), start);
     }
 
-    /** What this run from the initial state breaks first of what is given and of these assumptions, and where. */
+    /**
+     * The {@code given} condition that the initial state violates, or the first round that breaks one of these assumptions,
+     * counted from 1.
+     *
+     * @throws StepException if the code of a round before the last throws
+     */
     public <P extends RoundProcess<?, ?>> Optional<String> brokenAssumption(
             Protocol<P> of, List<Assumption<P>> assumptions) {
         Lockstep<P> run = start(of);
-        Optional<String> given = of.brokenGiven(run.now());
+        Optional<String> given = start.isPresent() ? Optional.empty() : of.brokenGiven(run.now());
         if (given.isPresent()) {
-            return Optional.of("\"" + given.get() + "\" of the initial state");
+            return Optional.of("the initial state is not as given: \"" + given.get() + "\" is false of it");
         }
         for (int r = 0; r < rounds.size() && !assumptions.isEmpty(); r++) {
             run.now().hearing(rounds.get(r));
             for (Assumption<P> assumption : assumptions) {
                 if (!Evaluation.holds(assumption.name(), assumption.where(), r, () -> assumption.allows(run.now()))) {
-                    return Optional.of("\"" + assumption.name() + "\" in round " + r);
+                    return Optional.of("round " + (r + 1) + " breaks the assumption \"" + assumption.name() + "\"");
                 }
             }
             if (r + 1 < rounds.size()) {

@@ -105,7 +105,7 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
 
     private Trace shrunk(Trace given, String claim) {
         given.schedule().brokenAssumption(protocol, assumptions).ifPresent(broken -> {
-            throw new IllegalArgumentException("nothing to shrink: the schedule leaves the assumption " + broken);
+            throw new IllegalArgumentException("nothing to shrink: " + broken);
         });
         Trace smallest = given;
         boolean smaller = true;

@@ -154,7 +154,7 @@ class ShrinkerTest {
 
         assertThatThrownBy(() -> Shrinker.of(right).shrink(outside))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageMatching("nothing to shrink: the schedule leaves the assumption \"no-split\" in round \\d+");
+                .hasMessageMatching("nothing to shrink: round \\d+ breaks the assumption \"no-split\"");
         Trace shrunk = Shrinker.of(right).under(PerRound.nonEmpty()).shrink(outside);
         assertThat(shrunk.schedule().n()).isEqualTo(3);
         assertThat(shrunk.schedule().rounds())
