@@ -337,7 +337,15 @@ public final class JavaValues {
                     parts.set(i, integer(((Number) parts.get(i)).longValue(), types[i]));
                 }
             }
-            return constructor.newInstance(parts.toArray());
+            Object made = constructor.newInstance(parts.toArray());
+            for (int i = 0; i < types.length; i++) {
+                // the layout may know that this component is never null
+                if (!types[i].isPrimitive() && parts.get(i) != null && component(made, i) == null) {
+                    throw new Rejected(new IllegalArgumentException(
+                            "the constructor of " + type.getSimpleName() + " makes a component null"));
+                }
+            }
+            return made;
         } catch (InvocationTargetException e) {
             throw new Rejected(e.getCause());
         } catch (ReflectiveOperationException e) {

@@ -1,0 +1,66 @@
+package dev.earshot.verifier.validation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A random case must have no null where the reader knows of none, or the code throws where no run does. */
+class NestedNullTest {
+    /** Setting every reference of it leaves one null. */
+    record OneOfTwo(Long first, Long second) {
+        OneOfTwo {
+            if (first != null) {
+                second = null;
+            }
+        }
+    }
+
+    static final class Keeping extends DecidingProcess<Long, Boolean> {
+        OneOfTwo kept;
+        Long most;
+
+        @Override
+        protected void init(Long input) {
+            most = input;
+            kept = new OneOfTwo(null, input);
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Keep());
+        }
+
+        final class Keep extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {}
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                if (kept.second() > most) {
+                    most = kept.second();
+                }
+                kept = new OneOfTwo(null, most);
+            }
+        }
+    }
+
+    @Test
+    void a_constructor_that_clears_a_reference_is_no_error_of_the_reader() {
+        Report report = new Verifier(Options.usual().validating(200), Progress.none(), Reader.create())
+                .verify(Protocol.of(
+                        Keeping::new, spec -> spec.invariant("nobody decides", g -> g.none(p -> p.decided()))));
+
+        assertThat(report.exitCode()).isZero();
+    }
+}
