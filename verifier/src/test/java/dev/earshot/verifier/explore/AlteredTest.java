@@ -30,7 +30,11 @@ import dev.earshot.verifier.explore.answer.FairCycle;
 import dev.earshot.verifier.explore.answer.Induction;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Fairness;
+import dev.earshot.verifier.explore.question.Setup;
+import dev.earshot.verifier.explore.search.Searches;
+import dev.earshot.verifier.independence.CodeFacts;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Runs in which messages arrive altered. */
@@ -223,6 +227,47 @@ class AlteredTest {
         });
 
         assertAltered(refuted(protocol, "the silent hear no lie", 3), 1);
+    }
+
+    @Test
+    void a_run_that_a_wrong_reduction_finds_outside_the_assumptions_is_no_counterexample() {
+        Protocol<SelfDeceiving> protocol = Protocol.of(SelfDeceiving::new, spec -> {
+            spec.assume(ValueFaults.onlyFirstLie(p -> 1));
+            spec.property("one at most", g -> g.count(p -> p.hasLied) <= 1);
+        });
+        CodeFacts namingNobody = new CodeFacts(false, true, false, true, false, Optional.empty());
+        Searches<SelfDeceiving> mutant =
+                new Searches<>(Setup.of(protocol, ExplorationOptions.of(3)), namingNobody, true);
+        Searches.Done<SelfDeceiving> done = mutant.run();
+
+        assertThat(done.findings().depth(0)).isEqualTo(2);
+        assertThatThrownBy(() -> new Refutations<>(mutant, done).ofClaim(0, 2))
+                .hasMessageContaining("does not show it under the assumptions");
+        assertThat(Explorer.explore(protocol, ExplorationOptions.of(3))).isInstanceOf(Exploration.Holds.class);
+    }
+
+    static final class SelfDeceiving extends DecidingProcess<Boolean, Boolean> {
+        boolean hasLied;
+
+        @Override
+        protected void init(Boolean input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Tell());
+        }
+
+        final class Tell extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(true);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                hasLied |= in.has(id()) && !in.from(id());
+            }
+        }
     }
 
     static final class Fooled extends DecidingProcess<Boolean, Boolean> {
