@@ -1,6 +1,7 @@
 package dev.earshot.verifier.smt;
 
 import dev.earshot.verifier.reduction.Leaf;
+import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +11,7 @@ import java.util.List;
  */
 public final class Certificate {
     /** One leaf that was proved. */
-    record Step(Leaf leaf, Settings.Attempt attempt) {}
+    record Step(Leaf leaf, Guidance guidance, long units) {}
 
     private final List<Step> steps;
 
@@ -18,9 +19,9 @@ public final class Certificate {
         this.steps = steps;
     }
 
-    static Certificate of(List<Leaf> leaves, Settings.Attempt attempt) {
+    static Certificate of(List<Leaf> leaves, Guidance guidance, long units) {
         List<Step> steps = new ArrayList<>();
-        leaves.forEach(leaf -> steps.add(new Step(leaf, attempt)));
+        leaves.forEach(leaf -> steps.add(new Step(leaf, guidance, units)));
         return new Certificate(List.copyOf(steps));
     }
 

@@ -24,22 +24,33 @@ final class GuidedSolver {
     /** More patterns than a clause has. */
     private static final int ALL_PATTERNS = 1000;
 
+    /** Z3's number for splitting on relevant disjunctions, those of the lowest generation first. */
+    private static final int BY_GENERATION = 5;
+
     private final Z3 z3;
+
+    /**
+     * How the solver is asked. No choice here makes a refutation wrong; each may lose one.
+     *
+     * @param oldestFirst whether it splits first on instances that few others led to, and not on those of recent
+     *     conflicts: short proofs then come sooner, and some long ones never
+     */
+    record Guidance(Tier tier, int seed, boolean oldestFirst) {}
 
     GuidedSolver(Z3 z3) {
         this.z3 = z3;
     }
 
     /** Whether the clauses of the leaf are unsatisfiable, that is, whether the leaf is proved. */
-    Check check(Leaf leaf, Tier tier, int seed, long units) {
+    Check check(Leaf leaf, Guidance guidance, long units) {
         if (z3.isCancelled()) {
             return Z3.CANCELLED;
         }
-        List<Clause> clauses = Clauses.of(leaf, tier);
+        List<Clause> clauses = Clauses.of(leaf, guidance.tier());
         return z3.unlessCancelled(Z3.CANCELLED, context -> {
             ClauseTranslation translation = new ClauseTranslation(context);
-            Solver solver = solver(context, clauses, translation);
-            Check check = z3.check(context, solver, params(context, tier, seed), units);
+            Solver solver = filled(solver(context, guidance), clauses, translation);
+            Check check = z3.check(context, solver, params(context, guidance), units);
             Reference.reachabilityFence(translation);
             return check.verdict() == Check.Verdict.SATISFIABLE
                     ? new Check(Check.Verdict.UNKNOWN, check.effort(), "no further instances help", false)
@@ -48,20 +59,20 @@ final class GuidedSolver {
     }
 
     /** The origins of the clauses in a leaf's unsat core; all origins if the refutation is not found again. */
-    Set<String> core(Leaf leaf, Tier tier, int seed, long units) {
-        List<Clause> clauses = Clauses.of(leaf, tier);
+    Set<String> core(Leaf leaf, Guidance guidance, long units) {
+        List<Clause> clauses = Clauses.of(leaf, guidance.tier());
         Set<String> origins = new LinkedHashSet<>();
         clauses.forEach(clause -> origins.add(clause.origin()));
         return z3.in(context -> {
             ClauseTranslation translation = new ClauseTranslation(context);
-            Solver solver = context.mkSimpleSolver();
+            Solver solver = solver(context, guidance);
             Map<BoolExpr, String> marks = new HashMap<>();
             for (Clause clause : clauses) {
                 BoolExpr mark = context.mkBoolConst("clause " + marks.size());
                 marks.put(mark, clause.origin());
                 solver.assertAndTrack(translation.formula(clause), mark);
             }
-            Check check = z3.check(context, solver, params(context, tier, seed), units);
+            Check check = z3.check(context, solver, params(context, guidance), units);
             Reference.reachabilityFence(translation);
             if (check.verdict() == Check.Verdict.UNSATISFIABLE) {
                 origins.clear();
@@ -85,7 +96,7 @@ final class GuidedSolver {
             if (tier == Tier.EAGER) {
                 script.append("(set-option :smt.qi.max_multi_patterns " + ALL_PATTERNS + ")\n");
             }
-            return script.append(solver(context, clauses, new ClauseTranslation(context)))
+            return script.append(filled(context.mkSimpleSolver(), clauses, new ClauseTranslation(context)))
                     .append("(check-sat)\n")
                     .toString();
         });
@@ -96,23 +107,23 @@ final class GuidedSolver {
      * in place of what has variables. Where these cannot be had, or are not enough for Z3 itself, the clauses stay as
      * they are.
      */
-    String evidence(Leaf leaf, Tier tier, int seed, long units) {
-        List<Clause> clauses = Clauses.of(leaf, tier);
-        String instances = z3.withProofs(context -> instances(context, clauses, tier, seed, units));
+    String evidence(Leaf leaf, Guidance guidance, long units) {
+        List<Clause> clauses = Clauses.of(leaf, guidance.tier());
+        String instances = z3.withProofs(context -> instances(context, clauses, guidance, units));
         String body = instances.isEmpty()
-                ? z3.in(context ->
-                        solver(context, clauses, new ClauseTranslation(context)).toString())
+                ? z3.in(context -> filled(context.mkSimpleSolver(), clauses, new ClauseTranslation(context))
+                        .toString())
                 : instances;
         return comment(leaf.sequent().name()) + comment(leaf.readable()) + "(set-logic ALL)\n" + body + "(check-sat)\n";
     }
 
-    private String instances(Context context, List<Clause> clauses, Tier tier, int seed, long units) {
+    private String instances(Context context, List<Clause> clauses, Guidance guidance, long units) {
         try (Context other = new Context()) {
             ClauseTranslation translation = new ClauseTranslation(context);
             UsedInstances used = new UsedInstances(context, other, translation, clauses);
-            Solver solver = context.mkSimpleSolver();
+            Solver solver = solver(context, guidance);
             used.asserted().forEach(formula -> Z3.add(solver, formula));
-            Check check = z3.check(context, solver, params(context, tier, seed), units);
+            Check check = z3.check(context, solver, params(context, guidance), units);
             if (check.verdict() != Check.Verdict.UNSATISFIABLE) {
                 return "";
             }
@@ -122,7 +133,8 @@ final class GuidedSolver {
             }
             Solver second = context.mkSimpleSolver();
             ground.get().forEach(formula -> Z3.add(second, formula));
-            Check again = z3.check(context, second, params(context, tier, seed), units);
+            Guidance usual = new Guidance(guidance.tier(), guidance.seed(), false);
+            Check again = z3.check(context, second, params(context, usual), units);
             Reference.reachabilityFence(translation);
             return again.verdict() == Check.Verdict.UNSATISFIABLE ? second.toString() : "";
         }
@@ -132,19 +144,30 @@ final class GuidedSolver {
         return "; " + text.replace("\n", "\n; ") + "\n";
     }
 
-    private static Solver solver(Context context, List<Clause> clauses, ClauseTranslation translation) {
+    /** Z3 settles how it splits when it is given the first formula. */
+    private static Solver solver(Context context, Guidance guidance) {
         Solver solver = context.mkSimpleSolver();
+        if (guidance.oldestFirst()) {
+            solver.setParameters(params(context, guidance));
+        }
+        return solver;
+    }
+
+    private static Solver filled(Solver solver, List<Clause> clauses, ClauseTranslation translation) {
         clauses.forEach(clause -> Z3.add(solver, translation.formula(clause)));
         return solver;
     }
 
-    private static Params params(Context context, Tier tier, int seed) {
+    private static Params params(Context context, Guidance guidance) {
         Params params = context.mkParams();
         params.add("auto_config", false);
         params.add("mbqi", false);
         params.add("ematching", true);
-        params.add("random_seed", seed);
-        if (tier == Tier.EAGER) {
+        params.add("random_seed", guidance.seed());
+        if (guidance.oldestFirst()) {
+            params.add("case_split", BY_GENERATION);
+        }
+        if (guidance.tier() == Tier.EAGER) {
             params.add("qi.max_multi_patterns", ALL_PATTERNS);
         }
         return params;

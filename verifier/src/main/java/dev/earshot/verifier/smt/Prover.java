@@ -12,6 +12,7 @@ import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
+import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -172,12 +173,18 @@ public final class Prover {
         Relevance relevance = new Relevance(finite, settings.finite().perCheck() / GLANCE, whole, small.least());
         Sequent needed = whole;
         // the right attempt is usually quick, and a wrong one takes all its budget: so each gets a glance first
-        Proof last = attempts.of(whole, 0, GLANCE);
+        Proof last = attempts.glance(whole, 0, true);
         if (!last.succeeded) {
             needed = needed(small, relevance, Math.max(settings.nCheck(), small.least()));
         }
         for (int i = 0; !last.succeeded && i < hardest; i++) {
-            last = attempts.of(needed, i, GLANCE);
+            last = attempts.glance(needed, i, true);
+        }
+        if (!last.succeeded) {
+            last = attempts.glance(whole, 0, false);
+        }
+        for (int i = 0; !last.succeeded && i < hardest; i++) {
+            last = attempts.glance(needed, i, false);
         }
         if (!last.succeeded && patience == Patience.GLANCE) {
             return isRefutedFurther(small, LOOK)
@@ -190,7 +197,7 @@ public final class Prover {
                             small.effort());
         }
         if (!last.succeeded) {
-            last = attempts.of(whole, 0, 1);
+            last = attempts.full(whole, 0);
         }
         for (int i = 0; !last.succeeded && i < tries; i++) {
             // further proofs that fail cost far more than a glance at larger groups
@@ -200,10 +207,10 @@ public final class Prover {
             if (i > 0) {
                 needed = needed(small, relevance, settings.nMax());
             }
-            last = attempts.of(needed, i, 1);
+            last = attempts.full(needed, i);
             // what only larger groups need is among all
             if (i > 0 && i < hardest && !last.succeeded) {
-                last = attempts.of(whole, i, 1);
+                last = attempts.full(whole, i);
             }
         }
         if (last.succeeded) {
@@ -221,7 +228,7 @@ public final class Prover {
 
     /** The attempts at one goal. None is made twice. */
     private final class Attempts {
-        private record Key(Sequent sequent, int index) {}
+        private record Key(Sequent sequent, int index, boolean oldestFirst) {}
 
         private final SmallGroups small;
         private final Map<Key, Proof> made = new HashMap<>();
@@ -230,16 +237,21 @@ public final class Prover {
             this.small = small;
         }
 
-        /**
-         * The attempt with this index, given up at the first check that needs more than this fraction of its budget.
-         */
-        Proof of(Sequent sequent, int index, int fraction) {
-            Key key = new Key(sequent, index);
+        Proof glance(Sequent sequent, int index, boolean oldestFirst) {
+            return of(new Key(sequent, index, oldestFirst), GLANCE);
+        }
+
+        Proof full(Sequent sequent, int index) {
+            return of(new Key(sequent, index, false), 1);
+        }
+
+        /** The attempt, given up at the first check that needs more than this fraction of its budget. */
+        private Proof of(Key key, int fraction) {
             Proof proof = made.get(key);
             if (proof == null || proof.isCutShort && fraction == 1) {
-                proof = new Proof(settings.attempts().get(index));
+                proof = new Proof(settings.attempts().get(key.index()), key.oldestFirst());
                 proof.cap = Math.max(1, proof.limit / fraction);
-                proof.succeeded = proof.of(new Flattening(sequent).plain());
+                proof.succeeded = proof.of(new Flattening(key.sequent()).plain());
                 small.spend(proof.effort);
                 made.put(key, proof);
             }
@@ -275,7 +287,7 @@ public final class Prover {
         long effort = 0;
         Proof last = null;
         for (Settings.Attempt attempt : settings.attempts()) {
-            last = new Proof(attempt);
+            last = new Proof(attempt, false);
             boolean proved = last.of(plain);
             effort += last.effort;
             if (proved) {
@@ -296,7 +308,7 @@ public final class Prover {
         Sequent never = new Sequent(name, hypotheses, new Labelled("never", Literal.FALSE));
         Settings.Attempt usual = settings.attempts().get(0);
         Effort little = new Effort(usual.effort().perCheck(), usual.effort().perCheck());
-        Proof proof = new Proof(new Settings.Attempt(usual.tier(), little, usual.seed()));
+        Proof proof = new Proof(new Settings.Attempt(usual.tier(), little, usual.seed()), false);
         return proof.of(new Flattening(never).plain());
     }
 
@@ -321,12 +333,7 @@ public final class Prover {
     public List<String> scripts(Certificate certificate) {
         List<String> scripts = new ArrayList<>();
         for (Certificate.Step step : certificate.steps()) {
-            Settings.Attempt attempt = step.attempt();
-            scripts.add(guided.evidence(
-                    step.leaf(),
-                    attempt.tier(),
-                    attempt.seed(),
-                    attempt.effort().perCheck()));
+            scripts.add(guided.evidence(step.leaf(), step.guidance(), step.units()));
         }
         return scripts;
     }
@@ -335,12 +342,7 @@ public final class Prover {
     public Set<String> core(Certificate certificate) {
         Set<String> labels = new LinkedHashSet<>();
         for (Certificate.Step step : certificate.steps()) {
-            Settings.Attempt attempt = step.attempt();
-            labels.addAll(guided.core(
-                    step.leaf(),
-                    attempt.tier(),
-                    attempt.seed(),
-                    attempt.effort().perCheck()));
+            labels.addAll(guided.core(step.leaf(), step.guidance(), step.units()));
         }
         return labels;
     }
@@ -397,6 +399,7 @@ public final class Prover {
     /** One attempt at a proof: what was used and what failed first. */
     private final class Proof {
         private final Settings.Attempt attempt;
+        private final Guidance guidance;
         private long effort;
         /** Units for the next check. */
         private long limit;
@@ -418,13 +421,14 @@ public final class Prover {
         private String reason = "";
         private boolean succeeded;
 
-        Proof(Settings.Attempt attempt) {
+        Proof(Settings.Attempt attempt, boolean oldestFirst) {
+            this.guidance = new Guidance(attempt.tier(), attempt.seed(), oldestFirst);
             this.attempt = attempt;
             this.limit = attempt.effort().perCheck();
         }
 
         Certificate certificate() {
-            return Certificate.of(proved, attempt);
+            return Certificate.of(proved, guidance, attempt.effort().perCheck());
         }
 
         /** Whether the sequent, whose functions are plain, was proved. */
@@ -519,7 +523,7 @@ public final class Prover {
                 return failed(leaf, "the budget of " + attempt.effort().perSequent() + " units is exhausted");
             }
             long units = Math.min(left, limit);
-            Check check = guided.check(leaf, attempt.tier(), attempt.seed(), Math.min(units, cap));
+            Check check = guided.check(leaf, guidance, Math.min(units, cap));
             stopped = check.exhausted();
             isCutShort |= stopped && cap < units;
             effort += check.effort();
