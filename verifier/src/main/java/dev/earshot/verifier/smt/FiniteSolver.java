@@ -34,8 +34,8 @@ final class FiniteSolver {
     /** The share of the effort for a search with stand-ins, which proves nothing if it fails. */
     private static final int GUESSING = 16;
 
-    /** The part of the effort that a search without preprocessing may take. */
-    private static final int QUICK = 20;
+    /** The part of the effort that a search may take which expects no structure. */
+    private static final int QUICK = 4;
 
     private final Z3 z3;
 
@@ -45,29 +45,11 @@ final class FiniteSolver {
 
     /** A structure of n processes in which the hypotheses hold and the goal does not. */
     SearchResult refute(Sequent sequent, int n, long units) {
-        return refute(sequent, n, units, true);
-    }
-
-    /**
-     * The same where none is expected. Z3's preprocessing costs more than most of these searches, so they are tried
-     * without it first. A structure always comes from the usual search.
-     */
-    SearchResult refuteLikelyValid(Sequent sequent, int n, long units) {
-        if (units < QUICK || !StandIns.of(sequent).isEmpty()) {
-            return refute(sequent, n, units);
-        }
-        SearchResult quick = refute(sequent, n, units / QUICK, false);
-        return quick instanceof SearchResult.None
-                ? quick
-                : refute(sequent, n, units).after(quick.effort());
-    }
-
-    private SearchResult refute(Sequent sequent, int n, long units, boolean preprocessing) {
         StandIns standIns = StandIns.of(sequent);
         long effort = 0;
         try {
             SearchResult search =
-                    search(standIns.nearer(sequent), n, standIns.isEmpty() ? units : units / GUESSING, preprocessing);
+                    search(standIns.nearer(sequent), n, standIns.isEmpty() ? units : units / GUESSING, false);
             if (standIns.isEmpty() || search instanceof SearchResult.GaveUp) {
                 return search;
             }
@@ -85,12 +67,32 @@ final class FiniteSolver {
                 "integers far from 0, of which the formulas speak, are not all searched", effort);
     }
 
+    /**
+     * The same where none is expected. A first search leaves out Z3's preprocessing, which costs more than it saves
+     * here, and most structures that differ only in the names of processes. A structure always comes from the usual
+     * search.
+     */
+    SearchResult refuteLikelyValid(Sequent sequent, int n, long units) {
+        if (units < QUICK || !StandIns.of(sequent).isEmpty()) {
+            return refute(sequent, n, units);
+        }
+        SearchResult quick;
+        try {
+            quick = search(sequent, n, units / QUICK, true);
+        } catch (ArithmeticException e) {
+            return refute(sequent, n, units);
+        }
+        return quick instanceof SearchResult.None
+                ? quick
+                : refute(sequent, n, units).after(quick.effort());
+    }
+
     private static boolean isRefuting(Structure structure, Sequent sequent) {
         return sequent.hypotheses().stream().allMatch(it -> Evaluator.holds(it.formula(), structure))
                 && !Evaluator.holds(sequent.goal().formula(), structure);
     }
 
-    private SearchResult search(Sequent sequent, int n, long units, boolean preprocessing) {
+    private SearchResult search(Sequent sequent, int n, long units, boolean isQuick) {
         if (z3.isCancelled()) {
             return CANCELLED;
         }
@@ -98,18 +100,20 @@ final class FiniteSolver {
         List<Term> wanted = new ArrayList<>();
         flattening.plain().hypotheses().stream().map(Labelled::formula).forEach(wanted::add);
         flattening.conventions().stream().map(Labelled::formula).forEach(wanted::add);
-        wanted.add(Terms.not(flattening.plain().goal().formula()));
+        int premises = wanted.size();
+        Term goal = flattening.plain().goal().formula();
+        wanted.add(Terms.not(goal));
         SearchDomains tried = new SearchDomains(sequent, wanted, n);
+        boolean isSymmetric = isQuick && !tried.hasRing();
         Structure domains = tried.structure();
         return z3.unlessCancelled(CANCELLED, context -> {
-            Grounding grounding = new Grounding(context, domains, flattening.pinned(), tried);
-            Solver solver = preprocessing ? context.mkSolver() : context.mkSimpleSolver();
-            for (Term term : wanted) {
+            Grounding grounding = new Grounding(context, domains, flattening.pinned(), tried, isSymmetric);
+            Solver solver = isQuick ? context.mkSimpleSolver() : context.mkSolver();
+            for (int i = 0; i <= premises; i++) {
                 if (z3.isCancelled()) {
                     return CANCELLED;
                 }
-                BoolExpr proposition = grounding.proposition(term);
-                Z3.add(solver, proposition);
+                Z3.add(solver, i < premises ? grounding.proposition(wanted.get(i)) : grounding.violation(goal));
                 grounding.constraints().forEach(constraint -> Z3.add(solver, constraint));
             }
             Params params = context.mkParams();
@@ -122,6 +126,9 @@ final class FiniteSolver {
                             .orElseGet(() -> new SearchResult.None(check.effort(), tried.bounds()));
                 case UNKNOWN -> new SearchResult.GaveUp(check.reason(), check.effort());
                 case SATISFIABLE -> {
+                    if (isQuick) {
+                        yield new SearchResult.GaveUp("there may be a structure", check.effort());
+                    }
                     Structure plain = decoded(domains, wanted, grounding, solver.getModel());
                     Structure structure = flattening.lift(plain);
                     verify(sequent, structure);

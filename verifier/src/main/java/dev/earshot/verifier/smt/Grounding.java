@@ -11,6 +11,7 @@ import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
@@ -57,18 +58,34 @@ final class Grounding {
         }
     }
 
+    /** So many parts of a goal are searched for witnesses. A part that is shared counts each time. */
+    private static final int MOST_OPENED = 5_000;
+
     private final Structure domains;
     private final Map<Function, Value> pinned;
     private final SearchDomains ranges;
+    private final boolean isSymmetric;
     private final Logic logic;
     private final GroundArithmetic numbers;
     private final Map<Var, Value> environment = new HashMap<>();
     private final Map<Instance, Denotation> done = new HashMap<>();
     private final Map<Cell, Denotation> cells = new LinkedHashMap<>();
     private final List<BoolExpr> constraints = new ArrayList<>();
+    private int opened;
 
-    /** Denotations over the domains of the structure. */
-    Grounding(Context context, Structure domains, Map<Function, Value> pinned, SearchDomains ranges) {
+    /**
+     * Denotations over the domains of the structure.
+     *
+     * @param isSymmetric whether no process is special. What is fixed to be a certain process is then left open, so
+     *     there may be more structures. The formulas must not speak of the ring.
+     */
+    Grounding(
+            Context context,
+            Structure domains,
+            Map<Function, Value> pinned,
+            SearchDomains ranges,
+            boolean isSymmetric) {
+        this.isSymmetric = isSymmetric;
         this.domains = domains;
         this.pinned = pinned;
         this.ranges = ranges;
@@ -79,6 +96,72 @@ final class Grounding {
     /** The closed formula as a proposition. */
     BoolExpr proposition(Term formula) {
         return truth(formula);
+    }
+
+    /**
+     * That the closed formula is false. Where no process is special, the processes that make it false are the first
+     * ones: any structure can be renamed so. That holds for one formula, since renaming for a second would undo it.
+     */
+    BoolExpr violation(Term formula) {
+        return isSymmetric ? shown(formula, false, 0) : truth(Terms.not(formula));
+    }
+
+    /**
+     * That the formula has this value, by the first processes.
+     *
+     * @param named how many processes are values of variables, and cannot be renamed
+     */
+    private BoolExpr shown(Term formula, boolean value, int named) {
+        if (named + 1 >= domains.n() || ++opened > MOST_OPENED || !mayHaveWitness(formula, value)) {
+            return value ? truth(formula) : logic.not(truth(formula));
+        }
+        List<BoolExpr> parts = new ArrayList<>();
+        if (formula instanceof Bind bind) {
+            witnesses(bind, 0, named, parts);
+            return logic.or(parts);
+        }
+        Apply apply = (Apply) formula;
+        if (apply.is(Operator.NOT)) {
+            return shown(apply.argument(0), !value, named);
+        }
+        boolean isOneEnough = apply.is(Operator.OR) == value;
+        int left = named;
+        for (Term part : apply.arguments()) {
+            parts.add(shown(part, value, left));
+            // where all parts count, the witnesses of one use up the renaming
+            left = isOneEnough || !mayHaveWitness(part, value) ? left : domains.n();
+        }
+        return isOneEnough ? logic.or(parts) : logic.and(parts);
+    }
+
+    /** Whether a quantifier in the formula may give it this value by a single instance. */
+    private boolean mayHaveWitness(Term formula, boolean value) {
+        if (formula instanceof Bind bind) {
+            return bind.is(value ? Binder.EXISTS : Binder.FOR_ALL);
+        }
+        return formula instanceof Apply apply
+                && apply.size() == Integer.MAX_VALUE
+                && (apply.is(Operator.NOT)
+                        ? mayHaveWitness(apply.argument(0), !value)
+                        : apply.is(Operator.AND) || apply.is(Operator.OR));
+    }
+
+    /** The instances in which each process is one that is named, or the next. */
+    private void witnesses(Bind bind, int index, int named, List<BoolExpr> into) {
+        if (index == bind.variables().size()) {
+            into.add(shown(bind.body(), bind.is(Binder.EXISTS), named));
+            return;
+        }
+        Var variable = bind.variables().get(index);
+        Value outer = environment.get(variable);
+        for (Value value : domains.domain(variable.sort())) {
+            int needed = value instanceof Value.Process process ? process.index() + 1 : 0;
+            if (needed <= named + 1) {
+                environment.put(variable, value);
+                witnesses(bind, index + 1, Math.max(named, needed), into);
+            }
+        }
+        environment.put(variable, outer);
     }
 
     /** What the propositions made so far must satisfy to denote something; cleared by the call. */
@@ -277,7 +360,8 @@ final class Grounding {
         Denotation known = cells.get(cell);
         if (known == null) {
             Value value = pinned.getOrDefault(cell.function(), given(cell));
-            known = value != null ? constant(value) : unknown(cell);
+            boolean isOpen = value == null || isSymmetric && value instanceof Value.Process;
+            known = isOpen ? unknown(cell) : constant(value);
             cells.put(cell, known);
         }
         return known;

@@ -65,7 +65,7 @@ final class Relevance {
     Sequent upTo(int largest) {
         boolean isFirst = next == least;
         while (next <= largest && !out.isEmpty()) {
-            SearchResult search = finite.refute(lean(), next, units);
+            SearchResult search = finite.refuteLikelyValid(lean(), next, units);
             effort += search.effort();
             if (search instanceof SearchResult.None) {
                 next++;
@@ -87,7 +87,7 @@ final class Relevance {
         for (Labelled each : doubtful) {
             out.add(each);
             for (int n = least; n < next && out.contains(each); n++) {
-                SearchResult search = finite.refute(lean(), n, units);
+                SearchResult search = finite.refuteLikelyValid(lean(), n, units);
                 effort += search.effort();
                 if (!(search instanceof SearchResult.None)) {
                     out.remove(each);

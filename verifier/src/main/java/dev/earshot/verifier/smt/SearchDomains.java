@@ -46,6 +46,7 @@ final class SearchDomains {
     private long smallest = -1;
     private long largest = LARGEST_INTEGER;
     private boolean symmetric;
+    private boolean hasRing;
 
     /**
      * The domains in which formulas are looked at.
@@ -75,7 +76,8 @@ final class SearchDomains {
         if (!(part instanceof Apply apply)) {
             return;
         }
-        if (apply.symbol() instanceof Function) {
+        if (apply.symbol() instanceof Function function) {
+            hasRing |= function.role() == Role.RING;
             apply.arguments().stream()
                     .filter(argument -> argument.sort() == Sort.INT)
                     .forEach(argument -> indices.addAll(Rewriting.functions(argument)));
@@ -169,6 +171,11 @@ final class SearchDomains {
 
     private int values() {
         return Math.min(n, VALUES) + 1;
+    }
+
+    /** Whether the formulas tell processes apart by their places in the ring. */
+    boolean hasRing() {
+        return hasRing;
     }
 
     /** What is tried. */
