@@ -219,11 +219,11 @@ final class Judgement<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * A run among as few processes as possible. The smallest group is explored first: a long run is a large formula.
+     * A run among few processes. The smallest groups are explored first: a long run is a large formula.
      */
     private Optional<Trace> reaching(StatedClaim claim, Executions<P> executions) {
         int least = session.groups().least();
-        return runs.reaching(claim.name(), least, Math.min(least, LARGEST_EXPLORED), options.states())
+        return runs.reaching(claim.name(), least, Math.min(least + 2, LARGEST_EXPLORED), options.states())
                 .or(() -> executions.reaching(claim));
     }
 
