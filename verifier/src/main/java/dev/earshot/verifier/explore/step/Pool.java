@@ -94,7 +94,14 @@ public final class Pool<P extends RoundProcess<?, ?>> {
     }
 
     /** The process in this local state at the start of this round. */
+    @SuppressWarnings("unchecked")
     public P process(int round, int p, int local) {
+        Object[][] ofRound = round < made.length ? made[round] : null;
+        Object known = ofRound != null && local < ofRound[p].length ? ofRound[p][local] : null;
+        return known != null ? (P) known : newProcess(round, p, local);
+    }
+
+    private P newProcess(int round, int p, int local) {
         if (round >= made.length) {
             made = Arrays.copyOf(made, Math.max(round + 1, 2 * made.length));
         }
@@ -122,8 +129,7 @@ public final class Pool<P extends RoundProcess<?, ?>> {
             setup.protocol().fields().restore(host.process(), locals.values(local));
             host.moveTo(round);
             ofProcess[local] = host.process();
-            bytes +=
-                    Memory.OF_PROCESS + (long) setup.protocol().fields().names().size() * Long.BYTES;
+            bytes += Memory.OF_PROCESS + (long) locals.values(local).length * Long.BYTES;
         }
         return (P) ofProcess[local];
     }

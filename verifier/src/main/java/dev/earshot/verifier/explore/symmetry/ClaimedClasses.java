@@ -43,7 +43,10 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
     private final VectorTable initials;
     private final List<Integer> classes = new ArrayList<>();
     private final List<int[]> representatives = new ArrayList<>();
+    /** The local states below this number are accounted for by the classes. */
     private int covered;
+    /** Conditions are asked of the local states from this number on; the earlier ones were compared before. */
+    private int first;
 
     /** Answers the questions about the later state: no to one of them, and yes to the others. */
     private final class Question implements GlobalView.Questions<P> {
@@ -92,6 +95,13 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
                 LocalStep.of(plan),
                 state -> add(Arrays.copyOfRange(
                         state, plan.layout().locals(), plan.layout().locals() + n)));
+        cover();
+        divide();
+    }
+
+    /** Turns to the local states that were found since the last call. */
+    private void cover() {
+        first = covered;
         covered = plan.locals().size();
         // exact as far as it is compared
         double outcomes =
@@ -99,7 +109,6 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
         if (outcomes > MOST) {
             throw new GlobalView.Unanswered();
         }
-        divide();
     }
 
     private void add(int[] state) {
@@ -143,7 +152,7 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
         }
     }
 
-    /** All that the claims can see of an initial state. */
+    /** All that the claims can see of an initial state, in the local states at hand. */
     private String sight(int[] state) {
         ByteArrayOutputStream seen = new ByteArrayOutputStream();
         pool.fillInitial(initial, state, 0);
@@ -217,7 +226,7 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
 
     private void look(Condition<P> condition, int round, ByteArrayOutputStream seen) {
         for (int p = 0; p < n; p++) {
-            for (int local = 0; local < covered; local++) {
+            for (int local = first; local < covered; local++) {
                 seen.write(value(condition, pool.process(round, p, local)));
             }
         }
@@ -261,8 +270,17 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
         if (plan.locals().size() == covered) {
             return true;
         }
-        ClaimedClasses<P> finer = new ClaimedClasses<>(plan);
-        covered = finer.covered;
-        return finer.count() == count();
+        cover();
+        Map<Integer, String> byClass = new HashMap<>();
+        int[] state = new int[n];
+        for (int i = 0; i < initials.size(); i++) {
+            initials.get(i, state);
+            String sight = sight(state);
+            String known = byClass.putIfAbsent(classes.get(i), sight);
+            if (known != null && !known.equals(sight)) {
+                return false;
+            }
+        }
+        return true;
     }
 }
