@@ -137,22 +137,23 @@ public final class HeardOfSets {
      * @throws IllegalArgumentException if one is not heard, or given twice
      */
     public HeardOfSets altering(List<Altered> messages) {
-        for (int i = 0; i < messages.size(); i++) {
-            Altered one = messages.get(i);
+        List<Altered> inOrder = new ArrayList<>(messages);
+        inOrder.sort(Comparator.comparingInt((Altered it) -> it.receiver().index())
+                .thenComparingInt(it -> it.sender().index()));
+        Altered last = null;
+        for (Altered one : inOrder) {
             if (one.receiver().index() >= n() || !heard(one.receiver(), one.sender())) {
                 throw new IllegalArgumentException(one.receiver() + " does not hear of " + one.sender()
                         + ", so what it hears of it cannot be altered; the heard-of sets are " + sets);
             }
-            for (Altered other : messages.subList(0, i)) {
-                if (other.receiver().equals(one.receiver()) && other.sender().equals(one.sender())) {
-                    throw new IllegalArgumentException("the message from " + one.sender() + " to " + one.receiver()
-                            + " is altered twice, into " + other.message() + " and " + one.message());
-                }
+            if (last != null
+                    && last.receiver().equals(one.receiver())
+                    && last.sender().equals(one.sender())) {
+                throw new IllegalArgumentException("the message from " + one.sender() + " to " + one.receiver()
+                        + " is altered twice, into " + last.message() + " and " + one.message());
             }
+            last = one;
         }
-        List<Altered> inOrder = new ArrayList<>(messages);
-        inOrder.sort(Comparator.comparingInt((Altered it) -> it.receiver().index())
-                .thenComparingInt(it -> it.sender().index()));
         return new HeardOfSets(sets, List.copyOf(inOrder));
     }
 

@@ -63,7 +63,9 @@ public final class Evaluator {
     private Evaluator(Structure structure, Map<Var, Value> values) {
         this.structure = structure;
         if (!values.isEmpty()) {
-            values.forEach((variable, value) -> enter(variable).set(value));
+            for (Map.Entry<Var, Value> each : values.entrySet()) {
+                enter(each.getKey()).set(each.getValue());
+            }
         }
     }
 
