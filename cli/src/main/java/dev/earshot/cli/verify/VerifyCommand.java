@@ -2,7 +2,7 @@ package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.console.ProgressBar;
+import dev.earshot.cli.console.Interruption.Work;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
@@ -31,12 +31,14 @@ import dev.earshot.verifier.variation.Stability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -178,8 +180,9 @@ public final class VerifyCommand implements Command {
         RunFiles files = new RunFiles("verify", console, folder, classPath);
         KeptRuns runs = new KeptRuns(files);
         List<Report> reports;
-        try (Decided decided = new Decided(console, folder)) {
-            reports = verified(console, protocols, runs, decided);
+        try (Decided decided = new Decided(console, folder);
+                Lookahead ahead = new Lookahead()) {
+            reports = verified(console, protocols, runs, decided, ahead);
         } catch (Disagreement e) {
             return contradicted(console, e, files.keep(e.protocol(), e.claim(), e.trace()));
         }
@@ -222,11 +225,19 @@ public final class VerifyCommand implements Command {
                 .toList();
     }
 
-    private List<Report> verified(Console console, List<Protocol<?>> protocols, KeptRuns runs, Decided decided)
+    private List<Report> verified(
+            Console console, List<Protocol<?>> protocols, KeptRuns runs, Decided decided, Lookahead ahead)
             throws InterruptedException {
+        Queue<Work<Report>> coming = new ArrayDeque<>();
+        for (Protocol<?> protocol : protocols) {
+            coming.add(
+                    seeds == null
+                            ? verified(console, protocol, decided, ahead)
+                            : () -> worst(console, protocol, decided, ahead));
+        }
         List<Report> reports = new ArrayList<>();
         for (Protocol<?> protocol : protocols) {
-            Report report = seeds == null ? verified(console, protocol, decided) : worst(console, protocol, decided);
+            Report report = coming.remove().get();
             runs.keep(protocol, report);
             report.secondOpinion().ifPresent(opinion -> keep(console, protocol, opinion));
             reports.add(report);
@@ -264,7 +275,7 @@ public final class VerifyCommand implements Command {
         }
     }
 
-    private Report verified(Console console, Protocol<?> protocol, Decided decided) throws InterruptedException {
+    private Work<Report> verified(Console console, Protocol<?> protocol, Decided decided, Lookahead ahead) {
         Options usual = Options.seeded(seed).validating(cases);
         Options options = quick ? usual.quickly() : usual;
         Set<String> asked = Set.copyOf(claims);
@@ -273,22 +284,26 @@ public final class VerifyCommand implements Command {
                 : Optional.of(ReportStore.in(console.caches().resolve("reports")));
         Optional<Report> known = earlier.flatMap(it -> it.find(protocol.type(), protocol.parameters(), options, asked));
         if (known.isPresent()) {
-            return known.get();
+            return known::get;
         }
-        Report report = verifiedAnew(console, protocol, options, asked, decided);
-        earlier.ifPresent(it -> it.keep(protocol.type(), protocol.parameters(), options, asked, report));
-        return report;
+        Work<Report> anew = verifiedAnew(console, protocol, options, decided, ahead);
+        return () -> {
+            Report report = anew.get();
+            earlier.ifPresent(it -> it.keep(protocol.type(), protocol.parameters(), options, asked, report));
+            return report;
+        };
     }
 
     /** Verifies with each seed, and tells how these differ. */
-    private Report worst(Console console, Protocol<?> protocol, Decided decided) throws InterruptedException {
+    private Report worst(Console console, Protocol<?> protocol, Decided decided, Lookahead ahead)
+            throws InterruptedException {
         Map<Integer, Report> bySeed = new LinkedHashMap<>();
         for (int i = 0; i < seeds; i++) {
             int next = (int) ((seed + (long) i) % Integer.MAX_VALUE);
             bySeed.put(
                     next,
-                    verifiedAnew(
-                            console, protocol, Options.seeded(next).validating(cases), Set.copyOf(claims), decided));
+                    verifiedAnew(console, protocol, Options.seeded(next).validating(cases), decided, ahead)
+                            .get());
         }
         (isReadByPeople() ? console.out() : console.err())
                 .print(StabilityText.of(protocol.name(), seeds, Stability.of(bySeed)) + "\n");
@@ -299,36 +314,36 @@ public final class VerifyCommand implements Command {
                 .orElseThrow();
     }
 
-    private Report verifiedAnew(
-            Console console, Protocol<?> protocol, Options options, Set<String> asked, Decided decided)
-            throws InterruptedException {
-        decided.begin(protocol);
-        try (ProgressBar progress = new ProgressBar(console, protocol.name(), 1);
-                VerifyProgress told = new VerifyProgress(protocol, progress, decided)) {
-            Reader reader = SourceFolders.reader(console.directory());
-            if (second != null) {
-                try (CommandSolver solver = new CommandSolver(second)) {
+    /** The verification may begin at once, unless a second solver is asked. It tells its progress when it is awaited. */
+    private Work<Report> verifiedAnew(
+            Console console, Protocol<?> protocol, Options options, Decided decided, Lookahead ahead) {
+        Set<String> asked = Set.copyOf(claims);
+        Reader reader = SourceFolders.reader(console.directory());
+        if (second != null) {
+            return () -> {
+                try (VerifyProgress told = new VerifyProgress(console, protocol, decided);
+                        CommandSolver solver = new CommandSolver(second)) {
                     Verifier verifier = new Verifier(options, told, reader, solver);
                     return told.during(
                             () -> {
-                                decided.tell();
                                 verifier.cancel();
                                 solver.stop();
                             },
                             () -> verifier.verify(protocol, asked));
                 }
-            }
-            ProofStore store = noCache || seeds != null
-                    ? ProofStore.none()
-                    : ProofStore.in(console.caches().resolve("proofs"));
-            Verifier verifier = new Verifier(options, told, reader, store);
-            return told.during(
-                    () -> {
-                        decided.tell();
-                        verifier.cancel();
-                    },
-                    () -> verifier.verify(protocol, asked));
+            };
         }
+        ProofStore store = noCache || seeds != null
+                ? ProofStore.none()
+                : ProofStore.in(console.caches().resolve("proofs"));
+        Lookahead.Started started = ahead.start(
+                progress -> new Verifier(options, progress, reader, store),
+                verifier -> verifier.verify(protocol, asked));
+        return () -> {
+            try (VerifyProgress told = new VerifyProgress(console, protocol, decided)) {
+                return told.during(ahead::cancel, () -> started.await(told));
+            }
+        };
     }
 
     /** Whether stdout is for people: other formats are for a file, if one is asked for. */

@@ -1,5 +1,6 @@
 package dev.earshot.cli.verify;
 
+import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Words;
@@ -30,10 +31,10 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         return thread;
     });
 
-    /** @param progress not closed here */
-    VerifyProgress(Protocol<?> protocol, ProgressBar progress, Decided decided) {
+    VerifyProgress(Console console, Protocol<?> protocol, Decided decided) {
+        decided.begin(protocol);
         this.protocol = protocol;
-        this.progress = progress;
+        this.progress = new ProgressBar(console, protocol.name(), 1);
         this.decided = decided;
     }
 
@@ -41,7 +42,11 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
      * Does the work, which Ctrl-C cancels. Signs of progress begin only then, so that whoever sees one can interrupt.
      */
     <T> T during(Runnable cancel, Interruption.Work<T> work) throws InterruptedException {
-        return Interruption.possible(cancel, () -> {
+        Runnable end = () -> {
+            decided.tell();
+            cancel.run();
+        };
+        return Interruption.possible(end, () -> {
             beat.scheduleAtFixedRate(this::tell, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
             return work.get();
         });
@@ -74,5 +79,6 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     @Override
     public void close() {
         beat.shutdownNow();
+        progress.close();
     }
 }
