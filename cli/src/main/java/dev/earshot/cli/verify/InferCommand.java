@@ -2,7 +2,6 @@ package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.ParameterOption;
@@ -60,9 +59,8 @@ public final class InferCommand extends Question {
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, parameters.forSomeGroup(type));
         Set<String> ignored = ignored(protocol);
-        try (ProgressBar progress = new ProgressBar(console, protocol.name(), 1);
-                Decided decided = new Decided(console, null);
-                VerifyProgress told = new VerifyProgress(protocol, progress, decided)) {
+        try (Decided decided = new Decided(console, null);
+                VerifyProgress told = new VerifyProgress(console, protocol, decided)) {
             Inference inference = new Inference(Options.usual(), told, SourceFolders.reader(console.directory()));
             return answer(
                     protocol,

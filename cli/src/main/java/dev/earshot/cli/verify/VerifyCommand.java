@@ -326,6 +326,7 @@ public final class VerifyCommand implements Command {
                     Verifier verifier = new Verifier(options, told, reader, solver);
                     return told.during(
                             () -> {
+                                decided.tell();
                                 verifier.cancel();
                                 solver.stop();
                             },
@@ -341,7 +342,12 @@ public final class VerifyCommand implements Command {
                 verifier -> verifier.verify(protocol, asked));
         return () -> {
             try (VerifyProgress told = new VerifyProgress(console, protocol, decided)) {
-                return told.during(ahead::cancel, () -> started.await(told));
+                return told.during(
+                        () -> {
+                            decided.tell();
+                            ahead.cancel();
+                        },
+                        () -> started.await(told));
             }
         };
     }
