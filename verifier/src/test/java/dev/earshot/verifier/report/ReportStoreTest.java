@@ -161,7 +161,7 @@ class ReportStoreTest {
 
         Files.writeString(file, Files.readString(file).replace("reached", "proved"));
         assertThat(found(2)).isEmpty();
-        KeptText.keep(file, text.replace("\\\"p0\\\",true", "\\\"p0\\\",false"));
+        KeptText.keep(file, text.replace("\\\",true", "\\\",false"));
         assertThat(KeptText.read(file)).isPresent().isNotEqualTo(Optional.of(text));
         assertThat(found(2)).isEmpty();
         KeptText.keep(file, text);
