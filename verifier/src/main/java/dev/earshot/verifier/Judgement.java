@@ -127,6 +127,9 @@ final class Judgement<P extends RoundProcess<?, ?>> {
         List<Obligation> obligations = session.obligations();
         explore(openNames(), GLANCE);
         Map<Obligation, ObligationReport> decided = decided(obligations);
+        if (!options.quick() && !session.isCancelled()) {
+            progress.allDecided(List.copyOf(decided.values()));
+        }
         if (!obligations.isEmpty()) {
             notes.addAll(Conclusions.constraints(system));
             notes.addAll(weaknesses(obligations));

@@ -2,6 +2,7 @@ package dev.earshot.verifier;
 
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ObligationReport;
+import java.util.List;
 
 /** Receives the progress of a verification, from any thread. */
 @FunctionalInterface
@@ -21,6 +22,12 @@ public interface Progress {
      * @param claim the name of the claim
      */
     default void decided(String claim, ObligationReport obligation) {}
+
+    /**
+     * Every obligation has its verdict, perhaps from an earlier verification. No claim has one yet: the cross-checks go
+     * on, and may still find that the code was misread.
+     */
+    default void allDecided(List<ObligationReport> obligations) {}
 
     /**
      * A run breaks a claim. This is reported as soon as it is known, before anything is proved; the report has it

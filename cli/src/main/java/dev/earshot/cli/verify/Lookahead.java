@@ -72,6 +72,11 @@ final class Lookahead implements AutoCloseable {
         }
 
         @Override
+        public void allDecided(List<ObligationReport> obligations) {
+            tell(progress -> progress.allDecided(obligations));
+        }
+
+        @Override
         public void refuted(String claim, Trace run) {
             tell(progress -> progress.refuted(claim, run));
         }
