@@ -8,10 +8,15 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.earshot.specs.InitialisationOrder;
 import dev.earshot.specs.PackageSize;
 
 @AnalyzeClasses(packages = "dev.earshot.verifier", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+    @ArchTest
+    static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
+            classes().should(new InitialisationOrder());
+
     @ArchTest
     static final ArchRule no_package_has_more_than_25_files = classes().should(PackageSize.atMost(25));
 

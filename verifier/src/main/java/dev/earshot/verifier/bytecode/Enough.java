@@ -51,7 +51,7 @@ final class Enough {
         String what = "enough() of round " + type.getSimpleName();
         Target target = new Target(Target.Kind.OUTPUT, Optional.of(p), null, received);
         target.operators.addAll(operators);
-        List<Val> arguments = List.of(machine.constants.of(round), Val.RECEIVED);
+        List<Val> arguments = List.of(machine.constants.of(round), Val.Mailbox.RECEIVED);
         if (machine.readOnly(target, code, arguments, machine.model.symbolic(self))
                 .isEmpty()) {
             Purity.require(

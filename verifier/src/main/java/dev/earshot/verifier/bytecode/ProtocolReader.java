@@ -145,7 +145,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         Val.Process process = process(p, new View(Tense.NOW, Terms.integer(0), 0, false));
         Val input = model.input()
                 .<Val>map(layout -> new Val.Data(layout.read(p, Tense.NOW)))
-                .orElse(Val.NULL);
+                .orElse(Val.Data.NULL);
         ClassFiles.Code init = run(protocol.type(), "init", INIT, List.of(process, input), heap);
         List<Datum> values = values(heap, p, init);
         return new InitialState(
@@ -294,8 +294,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         Received received = new Received(q, p, sends, message, arrival);
         machine.target = new Target(Target.Kind.UPDATE, Optional.of(p), null, received);
         Map<Object, Val> heap = model.symbolic(process(p, view));
-        ClassFiles.Code update =
-                run(round.getClass(), "update", UPDATE, List.of(machine.constants.of(round), Val.RECEIVED), heap);
+        ClassFiles.Code update = run(
+                round.getClass(), "update", UPDATE, List.of(machine.constants.of(round), Val.Mailbox.RECEIVED), heap);
         List<Datum> values = values(heap, p, update);
         defined.addAll(machine.target.defined);
         List<MailboxOperator> operators = machine.target.operators;
@@ -349,7 +349,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 return new Val.Data(arrival.get().message(p, sender));
             }
             return message == null
-                    ? Val.POISON
+                    ? Val.Poison.WORD
                     : new Val.Data(message.map(term -> Rewriting.substitute(term, q, sender)));
         }
     }

@@ -99,7 +99,7 @@ final class Comparisons {
 
     private static void ordered(String operation, Term a, Term b) {
         Terms.sameSort(operation, a, b);
-        if (!a.sort().isOrdered()) {
+        if (!Sort.isOrdered(a.sort())) {
             throw new IllegalArgumentException(operation + " needs an ordered sort, but " + a + " and " + b
                     + " have sort " + a.sort() + ", which is not ordered");
         }

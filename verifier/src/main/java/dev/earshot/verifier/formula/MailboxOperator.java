@@ -54,7 +54,7 @@ public record MailboxOperator(
                     kind + " with keys of sort " + key.sort() + " is an operator with result " + result
                             + ", but was declared as " + function.role() + " " + function);
         }
-        if (kind == Kind.ANY ? key.sort() != Sort.BOOL : !key.sort().isOrdered()) {
+        if (kind == Kind.ANY ? key.sort() != Sort.BOOL : !Sort.isOrdered(key.sort())) {
             throw new IllegalArgumentException(kind + " cannot use keys of sort " + key.sort() + ": " + key);
         }
         if (!receivers.stream().map(Var::sort).toList().equals(function.parameters())) {

@@ -112,13 +112,13 @@ public sealed interface Sort
     }
 
     /** Whether terms of the sort can be compared with {@code <}. */
-    default boolean isOrdered() {
-        return this == BOOL || this == INT || this instanceof Values || this instanceof Enumeration;
+    static boolean isOrdered(Sort sort) {
+        return sort == BOOL || sort == INT || sort instanceof Values || sort instanceof Enumeration;
     }
 
     /** Whether a variable may range over the sort. */
-    default boolean isBindable() {
-        return isOrdered() || this == PID || this instanceof Opaque;
+    static boolean isBindable(Sort sort) {
+        return isOrdered(sort) || sort == PID || sort instanceof Opaque;
     }
 
     private static void named(String name) {

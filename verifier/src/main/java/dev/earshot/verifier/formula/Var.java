@@ -26,7 +26,7 @@ public final class Var extends Term {
 
     /** A new variable. */
     public static Var fresh(String name, Sort sort) {
-        if (name.isEmpty() || !sort.isBindable()) {
+        if (name.isEmpty() || !Sort.isBindable(sort)) {
             throw new IllegalArgumentException(
                     "variable \"" + name + "\" of sort " + sort
                             + ": a variable has a name and ranges over processes, integers, values, truth values or an enumeration");

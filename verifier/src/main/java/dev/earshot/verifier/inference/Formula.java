@@ -13,8 +13,6 @@ import java.util.stream.Collectors;
  * come first.
  */
 sealed interface Formula {
-    Formula TRUE = and();
-
     Term term();
 
     String java();
@@ -34,6 +32,8 @@ sealed interface Formula {
 
     /** A conjunction or a disjunction. */
     record Junction(boolean isAnd, List<Formula> parts) implements Formula {
+        static final Formula TRUE = new Junction(true, List.of());
+
         @Override
         public Term term() {
             List<Term> terms = parts.stream().map(Formula::term).toList();

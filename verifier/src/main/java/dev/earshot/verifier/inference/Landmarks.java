@@ -120,7 +120,10 @@ final class Landmarks {
         if (apply.is(Vocabulary.COORDINATOR)) {
             constant(apply.argument(0))
                     .ifPresent(number -> coordinators.add(new Quantity(
-                            apply, "p.rotating(" + number.java() + ")", Quantity.Style.OPERATORS, Formula.TRUE)));
+                            apply,
+                            "p.rotating(" + number.java() + ")",
+                            Quantity.Style.OPERATORS,
+                            Formula.Junction.TRUE)));
         } else if ((apply.is(Operator.LT) || apply.is(Operator.LE) || apply.is(Operator.EQ))
                 && apply.argument(0).sort() == Sort.INT) {
             Optional<Quantity> left = constant(apply.argument(0));

@@ -20,7 +20,7 @@ record Quantity(Term term, String java, Style style, Formula guard) {
     }
 
     static Quantity number(Term term, String java) {
-        return new Quantity(term, java, Style.OPERATORS, Formula.TRUE);
+        return new Quantity(term, java, Style.OPERATORS, Formula.Junction.TRUE);
     }
 
     boolean isNumber() {

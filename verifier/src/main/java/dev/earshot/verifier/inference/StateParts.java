@@ -38,7 +38,7 @@ final class StateParts {
                 flags.add(decided);
                 add(decision.content(), subject.java() + ".decision()", decided);
             } else if (isVisible(field, type)) {
-                add(layout, subject.java() + "." + field.getName(), Formula.TRUE);
+                add(layout, subject.java() + "." + field.getName(), Formula.Junction.TRUE);
             }
         }
     }

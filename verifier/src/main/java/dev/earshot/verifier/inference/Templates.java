@@ -49,8 +49,8 @@ final class Templates {
     private List<Candidate> candidates() {
         List<Formula> conditions = new ArrayList<>(literals(p));
         conditions.addAll(signed(global()));
-        conditions.forEach(literal -> conclude("state", Formula.TRUE, literal));
-        conditions.add(0, Formula.TRUE);
+        conditions.forEach(literal -> conclude("state", Formula.Junction.TRUE, literal));
+        conditions.add(0, Formula.Junction.TRUE);
         ofFlags();
         for (Quantity held : quantities(p)) {
             ofValue(held);
@@ -91,17 +91,17 @@ final class Templates {
 
     private void ofFlags() {
         for (Subject coordinator : coordinators()) {
-            literals(coordinator).forEach(literal -> conclude("coordinator", Formula.TRUE, literal));
+            literals(coordinator).forEach(literal -> conclude("coordinator", Formula.Junction.TRUE, literal));
         }
         for (Formula literal : literals(q)) {
-            conclude("all", Formula.TRUE, q.forAll(literal));
-            conclude("uniqueness", Formula.TRUE, q.forAll(literal.implies(id(q).equalTo(id(p)))));
-            landmarks.quorums(q, literal).forEach(quorum -> conclude("quorum", Formula.TRUE, quorum));
+            conclude("all", Formula.Junction.TRUE, q.forAll(literal));
+            conclude("uniqueness", Formula.Junction.TRUE, q.forAll(literal.implies(id(q).equalTo(id(p)))));
+            landmarks.quorums(q, literal).forEach(quorum -> conclude("quorum", Formula.Junction.TRUE, quorum));
         }
         Subject first = Subject.variable("q", Tense.INITIAL);
         for (Formula literal : signed(new StateParts(protocol, system, first).flags)) {
-            conclude("provenance", Formula.TRUE, first.forAll(literal));
-            conclude("provenance", Formula.TRUE, first.exists(literal));
+            conclude("provenance", Formula.Junction.TRUE, first.forAll(literal));
+            conclude("provenance", Formula.Junction.TRUE, first.exists(literal));
         }
     }
 
@@ -114,13 +114,13 @@ final class Templates {
         for (Formula shares : sharing(q, held)) {
             landmarks.quorums(q, shares).forEach(quorum -> conclude("quorum", held.guard(), quorum));
         }
-        List<Formula> among = new ArrayList<>(List.of(Formula.TRUE));
+        List<Formula> among = new ArrayList<>(List.of(Formula.Junction.TRUE));
         among.addAll(literals(q));
         for (int i = 0; i < stamps(p).size(); i++) {
             among.add(stamps(q).get(i).equalTo(stamps(p).get(i)));
         }
         for (Quantity other : like(q, held)) {
-            for (Formula condition : held.isNumber() && !isInput(held) ? List.of(Formula.TRUE) : among) {
+            for (Formula condition : held.isNumber() && !isInput(held) ? List.of(Formula.Junction.TRUE) : among) {
                 for (Formula relation : relations(other, held)) {
                     conclude(
                             "agreement",
@@ -179,7 +179,7 @@ final class Templates {
 
     private List<Quantity> stamps(Subject who) {
         return quantities(who).stream()
-                .filter(each -> each.isNumber() && each.guard().equals(Formula.TRUE))
+                .filter(each -> each.isNumber() && each.guard().equals(Formula.Junction.TRUE))
                 .toList();
     }
 
@@ -218,7 +218,7 @@ final class Templates {
     }
 
     private static Quantity id(Subject who) {
-        return new Quantity(who.pid(), who.java() + ".id()", Quantity.Style.OPERATORS, Formula.TRUE);
+        return new Quantity(who.pid(), who.java() + ".id()", Quantity.Style.OPERATORS, Formula.Junction.TRUE);
     }
 
     private static Formula alive(Subject who) {

@@ -111,7 +111,7 @@ final class Naming {
             if (term instanceof Literal) {
                 return term;
             }
-            if (Collections.disjoint(term.free(), bound) && term.sort().isBindable() && !bound.isEmpty()) {
+            if (Collections.disjoint(term.free(), bound) && Sort.isBindable(term.sort()) && !bound.isEmpty()) {
                 return filled.computeIfAbsent(term, this::hole);
             }
             if (term instanceof Apply apply) {

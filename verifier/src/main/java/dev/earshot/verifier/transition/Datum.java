@@ -35,7 +35,10 @@ public sealed interface Datum {
      * @param present when there is something; the content means nothing otherwise
      * @param optional whether it is an {@code Optional}; else it is a reference, which may be null
      */
-    record Maybe(Term present, Datum content, boolean optional) implements Datum {}
+    record Maybe(Term present, Datum content, boolean optional) implements Datum {
+        /** The null reference. */
+        public static final Datum NULL = new Maybe(Literal.FALSE, new Nothing(), false);
+    }
 
     /** One of several kinds of value; the guards exclude each other and one of them holds. */
     record Choice(List<Case> cases) implements Datum {
@@ -62,9 +65,6 @@ public sealed interface Datum {
     /** No value: what is behind null and in an empty option. */
     record Nothing() implements Datum {}
 
-    /** The null reference. */
-    Datum NULL = new Maybe(Literal.FALSE, new Nothing(), false);
-
     /** A reference that is null unless the term holds. */
     static Datum nullable(Term present, Datum content) {
         if (content instanceof Maybe maybe && !maybe.optional()) {
@@ -73,7 +73,7 @@ public sealed interface Datum {
         if (present == Literal.TRUE) {
             return content;
         }
-        return present == Literal.FALSE ? NULL : new Maybe(present, content, false);
+        return present == Literal.FALSE ? Maybe.NULL : new Maybe(present, content, false);
     }
 
     /** When the reference is not null. */

@@ -70,7 +70,7 @@ record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone>
                     keys,
                     value.sort() == Sort.BOOL
                             ? Terms.implies(low, high)
-                            : value.sort().isOrdered() ? Terms.le(low, high) : Terms.eq(low, high));
+                            : Sort.isOrdered(value.sort()) ? Terms.le(low, high) : Terms.eq(low, high));
         }
     }
 

@@ -190,7 +190,7 @@ class PartsTest {
     /** The same call of the whole mailbox. */
     private static Call ofAll(Call call) {
         List<Val> arguments = new ArrayList<>(call.arguments());
-        arguments.set(0, Val.RECEIVED);
+        arguments.set(0, Val.Mailbox.RECEIVED);
         return new Call(
                 call.machine(), call.name(), call.descriptor(), arguments, call.heap(), call.path(), call.site());
     }

@@ -189,7 +189,7 @@ final class Activation {
             }
         } catch (Unreadable | IllegalArgumentException | ArithmeticException problem) {
             machine.refusals.add(site(Math.max(node.first, node.last - 1)), Unreadable.of(problem));
-            Arrays.setAll(frame.locals, i -> frame.locals[i] == Val.Unset.UNSET ? Val.POISON : frame.locals[i]);
+            Arrays.setAll(frame.locals, i -> frame.locals[i] == Val.Unset.UNSET ? Val.Poison.WORD : frame.locals[i]);
             for (FlowNode exit : new LinkedHashSet<>(node.branches)) {
                 byExit.put(exit, frame);
                 branches.add(new BranchTree.Branch(Var.fresh("unknown", Sort.BOOL), exit));

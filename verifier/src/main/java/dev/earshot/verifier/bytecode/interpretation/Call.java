@@ -103,7 +103,7 @@ public record Call(
                             + " runs in some cases only changes the state; compute a value first, then write",
                     name);
         }
-        return result == null ? Val.POISON : result;
+        return result == null ? Val.Poison.WORD : result;
     }
 
     /** What the object of the functional interface gives for these values. */

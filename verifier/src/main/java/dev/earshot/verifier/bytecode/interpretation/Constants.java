@@ -59,7 +59,7 @@ public final class Constants {
     /** The object as a value; numbers in boxes. */
     public Val of(Object object) {
         if (object == null) {
-            return Val.NULL;
+            return Val.Data.NULL;
         }
         Datum datum = datum(object);
         if (datum != null) {
@@ -112,7 +112,7 @@ public final class Constants {
         List<Datum> components = new ArrayList<>();
         for (RecordComponent component : record.getClass().getRecordComponents()) {
             Object value = component(record, component);
-            Datum datum = value == null ? Datum.NULL : datum(value);
+            Datum datum = value == null ? Datum.Maybe.NULL : datum(value);
             if (datum == null) {
                 return null;
             }

@@ -41,18 +41,18 @@ final class Construction {
         Class<?> owner =
                 ClassFiles.load(instruction.owner, step.activation().code.owner());
         if (owner == Record.class || owner == Object.class || owner == RoundProcess.class) {
-            return Val.POISON;
+            return Val.Poison.WORD;
         }
         Call call = step.call("<init>", instruction.desc, arguments);
         Val object = arguments.get(0);
         boolean chained = step.activation().constructs(object);
         if (object instanceof Val.Allocated allocated && owner == allocated.type() && !chained) {
             step.frame().replace(allocated, constructed(call, allocated));
-            return Val.POISON;
+            return Val.Poison.WORD;
         }
         if (chained) {
             Invocations.inline(call, step.machine().files.constructor(owner, instruction.desc));
-            return Val.POISON;
+            return Val.Poison.WORD;
         }
         throw new Unreadable("new " + owner.getSimpleName(), owner.getSimpleName());
     }
@@ -71,7 +71,7 @@ final class Construction {
             poisoned |= value instanceof Val.Poison;
             components.add(poisoned ? null : data(value, component.getName(), allocated.type()));
         }
-        return poisoned ? Val.POISON : new Val.Data(new Datum.Product(allocated.type(), components));
+        return poisoned ? Val.Poison.WORD : new Val.Data(new Datum.Product(allocated.type(), components));
     }
 
     private static Fields.OfAllocated place(Val.Allocated allocated, RecordComponent component) {
@@ -100,7 +100,7 @@ final class Construction {
         if (type.isPrimitive()) {
             return Val.of(Terms.integer(0), type == long.class ? long.class : int.class);
         }
-        return Val.NULL;
+        return Val.Data.NULL;
     }
 
     /** The fields of a process before its constructor runs. */

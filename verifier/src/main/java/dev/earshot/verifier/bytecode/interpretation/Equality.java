@@ -34,8 +34,8 @@ public final class Equality {
 
     /** {@code a == b} of references. */
     static Term identical(Val a, Val b) {
-        if (a.equals(Val.NULL) || b.equals(Val.NULL)) {
-            return Terms.not((a.equals(Val.NULL) ? b : a).isSet());
+        if (a.equals(Val.Data.NULL) || b.equals(Val.Data.NULL)) {
+            return Terms.not((a.equals(Val.Data.NULL) ? b : a).isSet());
         }
         if (a instanceof Val.Process p && b instanceof Val.Process q) {
             if (p.view() != q.view() && !p.view().equals(q.view())) {
@@ -302,7 +302,7 @@ public final class Equality {
                 && left.datum() instanceof Datum.Atom first
                 && right.datum() instanceof Datum.Atom second
                 && first.term().sort().equals(second.term().sort())
-                && first.term().sort().isOrdered()) {
+                && Sort.isOrdered(first.term().sort())) {
             boolean alike = Convert.box(first.type()) == Convert.box(second.type());
             call.require(Literal.of(alike), "the values compared are of one class");
             Term x = first.term();

@@ -42,7 +42,7 @@ final class Fields {
                 List<Val> operands = frame.pop(2);
                 step.compute(1, List.of(operands.get(0)), () -> {
                     write(step, operands.get(0), instruction, operands.get(1));
-                    return Val.POISON;
+                    return Val.Poison.WORD;
                 });
             }
             default -> {

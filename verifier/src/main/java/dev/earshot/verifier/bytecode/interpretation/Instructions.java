@@ -128,7 +128,7 @@ public final class Instructions {
     private static void simple(Step step, int opcode) {
         StackFrame frame = step.frame();
         if (opcode == Opcodes.ACONST_NULL) {
-            frame.push(Val.NULL);
+            frame.push(Val.Data.NULL);
         } else if (opcode >= Opcodes.ICONST_M1 && opcode <= Opcodes.ICONST_5) {
             frame.push(Val.integer(opcode - Opcodes.ICONST_0));
         } else if (opcode == Opcodes.LCONST_0 || opcode == Opcodes.LCONST_1) {
@@ -261,7 +261,7 @@ public final class Instructions {
                         && Numbers.asInt(operands.get(1))
                                 == Terms.integer(array.first().size())) {
                     frame.replace(array, array.with(operands.get(2)));
-                    return Val.POISON;
+                    return Val.Poison.WORD;
                 }
                 throw new Unreadable(ARRAYS);
             });
@@ -304,7 +304,7 @@ public final class Instructions {
 
     /** Whether an array of processes can hold the value; null is one of its values. */
     private static boolean isPid(Val value) {
-        return value.equals(Val.NULL)
+        return value.equals(Val.Data.NULL)
                 || value instanceof Val.Data data
                         && Datum.target(data.datum()) instanceof Datum.Atom atom
                         && atom.term().sort() == Sort.PID;

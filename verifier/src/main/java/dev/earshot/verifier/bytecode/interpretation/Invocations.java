@@ -37,10 +37,10 @@ final class Invocations {
             step.compute(1, arguments, () -> Construction.construct(step, instruction, arguments));
             return;
         }
-        if (arguments.contains(Val.POISON) && arguments.get(0) == Val.Given.OUTBOX) {
+        if (arguments.contains(Val.Poison.WORD) && arguments.get(0) == Val.Given.OUTBOX) {
             // something is sent; after the error it is not known what
             frame.heap.put(StackFrame.Sent.ADDRESSED, Val.bool(Var.fresh("unknown", Sort.BOOL)));
-            frame.heap.put(StackFrame.Sent.MESSAGE, Val.POISON);
+            frame.heap.put(StackFrame.Sent.MESSAGE, Val.Poison.WORD);
         }
         Val value = step.compute(Math.max(1, result.getSize()), arguments, () -> value(step, instruction, arguments));
         if (result.getSort() != Type.VOID) {
@@ -57,7 +57,7 @@ final class Invocations {
             case Opcodes.INVOKESPECIAL -> special(call, caller, owner);
             default -> ofObject(call, owner);
         };
-        return result == null ? Val.POISON : result;
+        return result == null ? Val.Poison.WORD : result;
     }
 
     /** A static method. */

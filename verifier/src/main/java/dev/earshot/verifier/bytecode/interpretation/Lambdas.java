@@ -223,7 +223,7 @@ public final class Lambdas {
         Type wanted = Type.getReturnType(call.descriptor());
         Type produced = constructor ? Type.getType(handle.owner()) : Type.getReturnType(handle.descriptor());
         if (result == null || produced.getSort() == Type.VOID || wanted.getSort() == Type.VOID) {
-            return Val.POISON;
+            return Val.Poison.WORD;
         }
         return result instanceof Val.Poison ? result : call.adapted(result, produced, wanted);
     }

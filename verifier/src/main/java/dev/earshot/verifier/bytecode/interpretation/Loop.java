@@ -57,7 +57,7 @@ public final class Loop {
 
     private Val.MailboxIterator iterator;
     /** What it goes through, which is known once the iterator was asked. */
-    private Val.Mailbox mailbox = Val.RECEIVED;
+    private Val.Mailbox mailbox = Val.Mailbox.RECEIVED;
 
     private int taken;
     private int looked;

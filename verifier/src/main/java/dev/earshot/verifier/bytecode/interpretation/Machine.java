@@ -149,7 +149,7 @@ public final class Machine {
         } catch (Unreadable | IllegalArgumentException | ArithmeticException problem) {
             value = null;
         } catch (NeverReturns never) {
-            value = Val.POISON;
+            value = Val.Poison.WORD;
         }
         boolean isRead = refusals.mark() == refused;
         forget(refused);

@@ -223,7 +223,7 @@ final class MailboxMeanings {
         Val key = key(call, 1, IntTerm.class, q);
         Val second = key(call, 2, dev.earshot.specs.Term.class, q);
         if (key instanceof Val.Poison || second instanceof Val.Poison) {
-            return Val.POISON;
+            return Val.Poison.WORD;
         }
         Datum.Atom first = new Datum.Atom(call.term(key, Sort.INT), int.class);
         Term largest = extreme(call, MailboxOperator.Kind.MAX, "max", first, q);
@@ -287,7 +287,7 @@ final class MailboxMeanings {
     /** What is compared, which must have an order. */
     private static Datum.Atom ordered(Call call, Val key) {
         Datum datum = call.datum(key);
-        if (datum instanceof Datum.Atom atom && atom.term().sort().isOrdered()) {
+        if (datum instanceof Datum.Atom atom && Sort.isOrdered(atom.term().sort())) {
             return atom;
         }
         throw new Unreadable(

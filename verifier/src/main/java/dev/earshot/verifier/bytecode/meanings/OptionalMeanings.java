@@ -120,11 +120,11 @@ final class OptionalMeanings {
     private static Val mapped(Call call, Class<?> functional) {
         Datum.Maybe maybe = receiver(call);
         if (maybe.content() instanceof Datum.Nothing || maybe.present() == Literal.FALSE) {
-            return Val.NULL;
+            return Val.Data.NULL;
         }
         Val mapped = call.guarded(
                 maybe.present(),
                 inner -> inner.applied(functional, call.argument(1), inner.path(), new Val.Data(maybe.content())));
-        return mapped == null ? Val.NULL : mapped;
+        return mapped == null ? Val.Data.NULL : mapped;
     }
 }

@@ -14,7 +14,10 @@ import java.util.function.LongPredicate;
 /** What a local variable or stack slot holds while code is read. */
 public sealed interface Val {
     /** A value made of terms. */
-    record Data(Datum datum) implements Val {}
+    record Data(Datum datum) implements Val {
+        /** The null reference. */
+        public static final Val NULL = new Data(Datum.Maybe.NULL);
+    }
 
     /** An int that is one of few constants: an ordinal, the result of a comparison. */
     record Cases(List<Case> cases, boolean signOnly) implements Val {
@@ -116,6 +119,9 @@ public sealed interface Val {
 
     /** What was received, or the part of it that these senders sent. */
     record Mailbox(Datum.Members senders) implements Val {
+        /** All that was received. */
+        public static final Mailbox RECEIVED = new Mailbox(new Datum.Members(Var.fresh("q", Sort.PID), Literal.TRUE));
+
         /** Whether the message of q is in it, if there is one. */
         public Term keeps(Term q) {
             return Rewriting.substitute(senders.body(), senders.element(), q);
@@ -164,7 +170,10 @@ public sealed interface Val {
     }
 
     /** What follows an error; nothing more is said about it. */
-    record Poison(int size) implements Val {}
+    record Poison(int size) implements Val {
+        /** Of one stack word. */
+        public static final Poison WORD = new Poison(1);
+    }
 
     /** Two values that cannot be joined met in this slot; an error only if it is used. */
     record Clash(String message) implements Val {}
@@ -173,12 +182,6 @@ public sealed interface Val {
     enum Unset implements Val {
         UNSET
     }
-
-    Poison POISON = new Poison(1);
-    /** All that was received. */
-    Mailbox RECEIVED = new Mailbox(new Datum.Members(Var.fresh("q", Sort.PID), Literal.TRUE));
-
-    Val NULL = new Data(Datum.NULL);
 
     static Val of(Term term, Class<?> type) {
         return new Data(new Datum.Atom(term, type));
