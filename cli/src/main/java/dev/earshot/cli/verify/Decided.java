@@ -31,6 +31,7 @@ public final class Decided implements AutoCloseable {
     private final List<String> lines = new ArrayList<>();
     private String protocol = "";
     private IOException failure;
+    private boolean isInterrupted;
 
     /**
      * Begins the file, in place of what was there.
@@ -56,6 +57,10 @@ public final class Decided implements AutoCloseable {
 
     /** Keeps the verdict on an obligation; that of its claim comes later, and may be another one. */
     synchronized void add(String claim, ObligationReport decided) {
+        if (isInterrupted) {
+            // what is cancelled comes back as unknown, and was not decided
+            return;
+        }
         lines.add("  " + decided.verdict().strength() + "   " + decided.name() + "   " + decided.where() + "\n");
         if (file == null) {
             return;
@@ -78,6 +83,7 @@ public final class Decided implements AutoCloseable {
 
     /** Tells what was decided when the process is told to end. */
     synchronized void tell() {
+        isInterrupted = true;
         console.err()
                 .print("interrupted; of " + protocol + " " + Words.count(lines.size(), "obligation")
                         + " had been decided, and no claim\n" + String.join("", lines));
