@@ -203,9 +203,15 @@ public final class Verifier {
         TransitionSystem read = reading.read().orElseThrow();
         Validator<P> validator = new Validator<>(protocol, read, reading.constants(), options.validationSeed());
         validator.runRandom(options.validationCases());
-        Validator.uncovered(protocol, system, reading.constants(), options.validationSeed())
-                .runRandom(options.validationCases());
+        Validator<P> ofProved = Validator.uncovered(protocol, system, reading.constants(), options.validationSeed());
+        ofProved.runRandom(options.validationCases());
         List<String> notes = new ArrayList<>();
+        int skipped =
+                Math.max(validator.result().impossible(), ofProved.result().impossible());
+        if (2 * skipped > options.validationCases()) {
+            notes.add(skipped + " of " + options.validationCases() + " random cases were not compared with the running"
+                    + " code, since a constructor does not accept their values; more cases make up for that");
+        }
         Forms.compare(prover, read, system, notes);
         Report.Validation validation = new BranchCases(searcher, read, validator).run();
         notes.addAll(validation.notes());

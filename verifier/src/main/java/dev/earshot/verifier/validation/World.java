@@ -358,11 +358,24 @@ final class World implements JavaValues.Filling {
         for (Object[][] state : states.values()) {
             for (Object[] fields : state) {
                 if (!system.presence().stream().allMatch(fact -> holds(fact, fields))) {
-                    for (int i = 0; i < fields.length; i++) {
-                        fields[i] = withoutNull(system.variables().get(i).layout(), fields[i]);
-                    }
+                    setReferences(fields);
                 }
             }
+        }
+    }
+
+    /** A record whose constructor does not accept that stays as it is, if the invariants allow it. */
+    private void setReferences(Object[] fields) {
+        JavaValues.Rejected rejected = null;
+        for (int i = 0; i < fields.length; i++) {
+            try {
+                fields[i] = withoutNull(system.variables().get(i).layout(), fields[i]);
+            } catch (JavaValues.Rejected e) {
+                rejected = e;
+            }
+        }
+        if (rejected != null && !system.presence().stream().allMatch(fact -> holds(fact, fields))) {
+            throw rejected;
         }
     }
 

@@ -29,6 +29,8 @@ class NestedNullTest {
     static final class Keeping extends DecidingProcess<Long, Boolean> {
         OneOfTwo kept;
         Long most;
+        boolean hasHeard;
+        Long heard;
 
         @Override
         protected void init(Long input) {
@@ -51,6 +53,13 @@ class NestedNullTest {
                     most = kept.second();
                 }
                 kept = new OneOfTwo(null, most);
+                if (hasHeard) {
+                    most = Math.max(heard, most);
+                }
+                if (!in.isEmpty()) {
+                    hasHeard = true;
+                    heard = most;
+                }
             }
         }
     }
@@ -62,5 +71,15 @@ class NestedNullTest {
                         Keeping::new, spec -> spec.invariant("nobody decides", g -> g.none(p -> p.decided()))));
 
         assertThat(report.exitCode()).isZero();
+    }
+
+    @Test
+    void such_a_constructor_does_not_cost_the_cases_in_which_another_field_is_null() {
+        Protocol<Keeping> protocol = Protocol.of(Keeping::new);
+
+        Validator.Result result =
+                Validator.validate(protocol, Reader.create().read(protocol).orElseThrow(), 1, 200);
+
+        assertThat(result.impossible()).isLessThan(20);
     }
 }
