@@ -173,7 +173,7 @@ final class Pending<P extends RoundProcess<?, ?>, O> implements Proposal<P> {
             }
             oneLess();
         } else if (all) {
-            group.settled(this);
+            group.settled(number);
             complete();
         }
     }

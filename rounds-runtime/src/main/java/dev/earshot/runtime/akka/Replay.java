@@ -96,9 +96,7 @@ public record Replay(RunRecord record, Optional<String> difference) {
         }
         Actors actors = Actors.start(members, mailboxes, 1);
         try {
-            Proposals<P> proposals = new Proposals<>(plan.n(), new ArrayList<>());
-            proposals.add(instance);
-            mailboxes.everybody(proposals);
+            new Intake<P>(plan.n(), 1, mailboxes::everybody).add(instance);
             return instance.obstacle().get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             return Optional.of("the run on Akka did not end in " + limit.toMillis() + " ms: " + instance.progress());

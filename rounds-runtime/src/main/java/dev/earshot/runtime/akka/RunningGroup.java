@@ -41,12 +41,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicReference<Looked> looked = new AtomicReference<>(Looked.NOTHING);
     private final Object proposing = new Object();
-    private final Object settling = new Object();
-    /** Instances that are over, of which the members have not been told. */
-    private List<Pending<P, O>> over = new ArrayList<>();
-
-    /** What was proposed last; told to all already. */
-    private Proposals<P> proposals;
+    private final Intake<P> intake;
 
     private long last;
     private volatile boolean stopped;
@@ -59,8 +54,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         this.faults = settings.faults;
         this.n = settings.n;
         this.mailboxes = new Mailboxes<>(n, settings.mailBound);
-        this.proposals = new Proposals<>(n, new ArrayList<>());
-        this.proposals.seal();
+        this.intake = new Intake<>(n, Intake.PART, mailboxes::everybody);
         this.actors = actors();
     }
 
@@ -148,11 +142,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
             }
             inFlight.incrementAndGet();
             last = number;
-            if (!proposals.add(pending)) {
-                proposals = new Proposals<>(n, takeOver());
-                proposals.add(pending);
-                mailboxes.everybody(proposals);
-            }
+            intake.add(pending);
             return pending.decisions();
         }
     }
@@ -167,19 +157,9 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         return pending;
     }
 
-    private List<Pending<P, O>> takeOver() {
-        synchronized (settling) {
-            List<Pending<P, O>> taken = over;
-            over = new ArrayList<>();
-            return taken;
-        }
-    }
-
-    /** Every process has reported; they learn that with the next proposals. */
-    void settled(Pending<P, O> instance) {
-        synchronized (settling) {
-            over.add(instance);
-        }
+    /** Every process has reported; they learn that with the next part of the proposals. */
+    void settled(long number) {
+        intake.settled(number);
     }
 
     /** Every process has reported, and somebody waits until all have left. */
@@ -189,6 +169,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
 
     /** The instance is to be left by every process. */
     void abandon(long number) {
+        intake.drain();
         mailboxes.everybody((member, now) -> member.abandon(number));
     }
 
@@ -238,7 +219,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     /** Tells the process so that it comes after what was proposed before, and before what is proposed afterwards. */
     private void inOrder(int p, MemberCommand<P> command) {
         synchronized (proposing) {
-            proposals.seal();
+            intake.drain();
             mailboxes.tell(p, command);
         }
     }
@@ -259,6 +240,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     }
 
     private CompletionStage<List<ProcessStatus>> inspect() {
+        intake.drain();
         List<CompletableFuture<ProcessStatus>> answers = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             CompletableFuture<ProcessStatus> answer = new CompletableFuture<>();
@@ -285,6 +267,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         synchronized (proposing) {
             if (!stopped) {
                 stopped = true;
+                intake.drain();
                 mailboxes.everybody((member, now) -> member.crash());
                 // whatever was proposed before has been cancelled when all have answered
                 inspect().whenComplete((all, thrown) -> actors.terminate());

@@ -891,6 +891,50 @@ class GroupTest {
         }
     }
 
+    @Test
+    void proposals_that_wait_for_their_part_are_reached_by_a_cancellation_a_status_and_a_stop() {
+        int count = 5 * Intake.PART;
+        Group<Integer, Integer> group =
+                Group.of(3, LAST_VOTING).policy(LONG).threads(1).start();
+        List<CompletableFuture<Decisions<Integer>>> stages = new ArrayList<>();
+        Runnable many = () -> {
+            for (int i = 0; i < count; i++) {
+                stages.add(group.propose(List.of(1, 2, 3)).toCompletableFuture());
+            }
+        };
+        CompletableFuture<CompletionStage<List<ProcessStatus>>> status = new CompletableFuture<>();
+        // on the only thread of the group, so that no part starts meanwhile
+        onOwnThread(group, () -> {
+            group.faults().loss(1);
+            many.run();
+            stages.get(count - 1).cancel(false);
+            many.run();
+            status.complete(group.status());
+            many.run();
+            group.stop();
+        });
+
+        assertThat(await(await(status))).allSatisfy(it -> assertThat(it.live()).isEqualTo(2 * count - 1));
+        group.stop();
+        assertThat(stages).hasSize(3 * count).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(group.inFlight()).isZero();
+    }
+
+    /** A stage that is complete already runs its action on the calling thread; then another instance is tried. */
+    private static void onOwnThread(Group<Integer, Integer> group, Runnable action) {
+        Thread caller = Thread.currentThread();
+        boolean done = false;
+        while (!done) {
+            done = await(group.propose(List.of(1, 1, 1)).thenApply(decisions -> {
+                if (Thread.currentThread() == caller) {
+                    return false;
+                }
+                action.run();
+                return true;
+            }));
+        }
+    }
+
     private static void hold(CountDownLatch latch) {
         try {
             latch.await();

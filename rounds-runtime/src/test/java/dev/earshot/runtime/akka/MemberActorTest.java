@@ -54,9 +54,9 @@ class MemberActorTest {
     }
 
     /** One instance, of which the first process has not heard. */
-    private static Proposals<ToyOneThirdRule<Integer>> started() {
-        Proposals<ToyOneThirdRule<Integer>> proposals = new Proposals<>(2, new ArrayList<>());
-        proposals.add(new Pending<>(null, 1, List.of(1, 2)));
-        return proposals;
+    private static MemberCommand<ToyOneThirdRule<Integer>> started() {
+        List<Proposals<ToyOneThirdRule<Integer>>> handed = new ArrayList<>();
+        new Intake<ToyOneThirdRule<Integer>>(2, 1, handed::add).add(new Pending<>(null, 1, List.of(1, 2)));
+        return handed.get(0);
     }
 }
