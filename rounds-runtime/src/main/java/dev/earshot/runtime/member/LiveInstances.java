@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
-import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The instances of one process, from their start to their end. It remembers the used numbers and the latest results.
@@ -23,14 +22,8 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final Outcomes<P> outcomes;
     private final MachinePool<P> machines;
     private final PastResults archive;
-    private final Long2ObjectHashMap<LiveInstance<P>> live = new Long2ObjectHashMap<>(64, 0.25f);
+    private final LiveInstance.Table<P> live = new LiveInstance.Table<>();
     private UsedNumbers used = new UsedNumbers();
-    private LiveInstance<P> newest;
-    /**
-     * A guess at the next look-up. A batch mostly names instances in the order in which they started, and hashing
-     * scatters that order.
-     */
-    private LiveInstance<P> expected;
 
     LiveInstances(
             ProcessContext<P> context,
@@ -51,21 +44,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
 
     /** Returns null if the instance is not live. */
     LiveInstance<P> get(long number) {
-        LiveInstance<P> it = expected;
-        if (it == null || it.number != number || !it.isLive) {
-            it = live.get(number);
-        }
-        expected = it == null ? null : it.next;
-        return it;
-    }
-
-    private void add(LiveInstance<P> it) {
-        live.put(it.number, it);
-        it.isLive = true;
-        if (newest != null && newest.isLive) {
-            newest.next = it;
-        }
-        newest = it;
+        return live.get(number);
     }
 
     int size() {
@@ -96,7 +75,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             }
             return false;
         }
-        add(it);
+        live.add(it);
         turn.of(it).start(input, coins(number), turn.clock());
         reclaimIfEnded(it);
         return true;
@@ -107,7 +86,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         kept.results().forEach(archive::put);
         kept.live().forEach((number, persisted) -> {
             LiveInstance<P> it = machines.forInstance(number, instances.apply(number));
-            add(it);
+            live.add(it);
             turn.of(it).resume(persisted, coins(number), turn.clock());
             reclaimIfEnded(it);
         });
@@ -171,9 +150,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         if (!it.reported) {
             outcomes.absent(it.instance);
         }
-        live.remove(it.number);
-        it.isLive = false;
-        it.next = null;
+        live.remove(it);
         deadlines.cancel(it);
         done.remove(it);
     }
@@ -206,7 +183,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
      * Returns a copy, lowest number first. So the order of the map never shows, and the caller may remove instances.
      */
     private List<LiveInstance<P>> inOrder() {
-        return live.values().stream()
+        return live.all().stream()
                 .sorted(Comparator.comparingLong(it -> it.number))
                 .toList();
     }
