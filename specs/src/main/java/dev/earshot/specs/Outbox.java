@@ -38,16 +38,15 @@ public interface Outbox<M> {
      * @param <M> the messages of the round
      */
     final class Outgoing<M> implements Outbox<M> {
-        private enum To {
-            NOBODY,
-            ALL,
-            ONE,
-            EACH
-        }
+        // numbers and not an enum: a round stores and compares them several times
+        private static final int NOBODY = -1;
+        private static final int ALL = -2;
+        private static final int EACH = -3;
 
         private final int n;
-        private To to = To.NOBODY;
-        private Pid one;
+        /** The index of the only destination, or one of the three above. */
+        private int to = NOBODY;
+
         private M message;
         /** Made when it is first needed. */
         private Object[] each;
@@ -59,23 +58,23 @@ public interface Outbox<M> {
 
         /** Forgets what was sent. */
         public void clear() {
-            if (to == To.EACH) {
+            if (to == EACH) {
                 Arrays.fill(each, null);
             }
-            to = To.NOBODY;
-            one = null;
+            to = NOBODY;
             message = null;
         }
 
         @Override
         public void broadcast(M message) {
-            begin(To.ALL);
+            begin(ALL);
             this.message = checked(message);
         }
 
         @Override
         public void send(Pid destination, M message) {
-            begin(To.ONE);
+            // the call counts as the one of this round, also if it is refused
+            begin(ALL);
             if (destination == null) {
                 throw new NullPointerException("send(to, message): the destination is null");
             }
@@ -83,21 +82,21 @@ public interface Outbox<M> {
                 throw new IllegalArgumentException(
                         "send to " + destination + ", but there are " + n + " processes, p0..p" + (n - 1));
             }
-            this.one = destination;
+            this.to = destination.index();
             this.message = checked(message);
         }
 
         @Override
         public void sendEach(Term<Pid, M> messages) {
             each = each == null ? new Object[n] : each;
-            begin(To.EACH);
+            begin(EACH);
             for (int q = 0; q < n; q++) {
                 each[q] = checked(messages.of(Pid.of(q)));
             }
         }
 
-        private void begin(To kind) {
-            if (to != To.NOBODY) {
+        private void begin(int kind) {
+            if (to != NOBODY) {
                 throw new IllegalStateException("a second send in one round; a process sends at most once per round:"
                         + " use sendEach(q -> …) for different messages to different processes");
             }
@@ -113,28 +112,26 @@ public interface Outbox<M> {
 
         /** Whether nothing was sent. */
         public boolean isSilent() {
-            return to == To.NOBODY;
+            return to == NOBODY;
         }
 
         /** Whether everybody was sent the same message. */
         public boolean isBroadcast() {
-            return to == To.ALL;
+            return to == ALL;
         }
 
         /** The message for the process with this index, or null if it was sent none. */
         @SuppressWarnings("unchecked")
         public M to(int destination) {
-            return switch (to) {
-                case NOBODY -> null;
-                case ALL -> message;
-                case ONE -> one.index() == destination ? message : null;
-                case EACH -> (M) each[destination];
-            };
+            if (to == ALL || to == destination) {
+                return message;
+            }
+            return to == EACH ? (M) each[destination] : null;
         }
 
         /** The only destination if one process was addressed by {@code send}, else -1. */
         public int onlyDestination() {
-            return to == To.ONE ? one.index() : -1;
+            return Math.max(to, -1);
         }
     }
 }
