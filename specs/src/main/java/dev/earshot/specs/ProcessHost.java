@@ -9,6 +9,10 @@ import java.util.Set;
 /**
  * The engine's view of a process: a process bound to its identity, moved from round to round. Not for authors.
  *
+ * <p>The equal branches in {@link #send}, {@link #enough} and {@link #update} are on purpose. The compiler inlines a
+ * call only if that place in the code has seen one or two classes. So each of the first rounds of a phase has its own
+ * place.
+ *
  * @param <P> the process
  */
 public final class ProcessHost<P extends RoundProcess<?, ?>> {
@@ -95,12 +99,26 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
 
     /** Sends the current round's messages. */
     public void send(Outbox<Object> out) {
-        rounds[index].send(out);
+        Round<Object> round = rounds[index];
+        switch (index) {
+            case 0 -> round.send(out);
+            case 1 -> round.send(out);
+            case 2 -> round.send(out);
+            case 3 -> round.send(out);
+            default -> round.send(out);
+        }
     }
 
     /** Whether the process sees no use in waiting for more in the current round. */
     public boolean enough(Mailbox<Object> in) {
-        return rounds[index].enough(in);
+        Round<Object> round = rounds[index];
+        return switch (index) {
+            case 0 -> round.enough(in);
+            case 1 -> round.enough(in);
+            case 2 -> round.enough(in);
+            case 3 -> round.enough(in);
+            default -> round.enough(in);
+        };
     }
 
     /** Updates the state and moves to the next round, in one step. */
@@ -109,7 +127,14 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         requireBelowLimit(it.round + 1);
         it.updating = true;
         try {
-            rounds[index].update(in);
+            Round<Object> round = rounds[index];
+            switch (index) {
+                case 0 -> round.update(in);
+                case 1 -> round.update(in);
+                case 2 -> round.update(in);
+                case 3 -> round.update(in);
+                default -> round.update(in);
+            }
         } finally {
             it.updating = false;
         }

@@ -44,6 +44,64 @@ class ProcessHostTest {
         assertThat(host.output()).isEqualTo(Optional.empty());
     }
 
+    /** Has more rounds in a phase than the host has branches. Each round sends, awaits and notes its own place. */
+    static final class SixRounds extends RoundProcess<Void, Void> {
+        int updated = -1;
+
+        @Override
+        protected void init(Void input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new At(0) {}, new At(1) {}, new At(2) {}, new At(3) {}, new At(4) {}, new At(5) {});
+        }
+
+        @Override
+        protected Optional<Void> output() {
+            return Optional.empty();
+        }
+
+        class At extends Round<Integer> {
+            private final int place;
+
+            At(int place) {
+                this.place = place;
+            }
+
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(place);
+            }
+
+            @Override
+            public boolean enough(Mailbox<Integer> in) {
+                return in.countOf(place) > 0;
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                updated = place;
+            }
+        }
+    }
+
+    @Test
+    void each_place_in_a_phase_runs_the_code_of_its_own_round() {
+        ProcessHost<SixRounds> host = bound(new SixRounds());
+        for (int round = 0; round < 13; round++) {
+            Outgoing<Object> out = new Outgoing<>(3);
+            Incoming<Object> in = new Incoming<>(3);
+
+            host.send(out);
+            assertThat(out.to(0)).isEqualTo(round % 6);
+            assertThat(host.enough(in.mailbox())).isFalse();
+            in.put(0, round % 6);
+            assertThat(host.enough(in.mailbox())).isTrue();
+            host.update(in.mailbox());
+            assertThat(host.process().updated).isEqualTo(round % 6);
+        }
+    }
+
     @Test
     void an_unbound_process_does_not_know_its_place() {
         assertThatThrownBy(() -> new ToyLastVoting<Integer>().n())
