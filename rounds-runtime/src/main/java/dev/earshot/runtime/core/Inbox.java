@@ -1,122 +1,63 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Mailbox.Incoming;
 import dev.earshot.specs.PidSet;
+import java.util.BitSet;
 
 /**
- * The messages that one process has received and not yet used: those of the current round, those of a bounded number of
- * later rounds, and the one message further ahead that triggered catching up.
+ * Whom a process has heard of in the current round: those whose messages came, and those that said that they sent it
+ * nothing.
  */
 final class Inbox {
-    private final int n;
-    private final int ahead;
-    /** By round modulo a power of two, which takes no division; made when first needed. */
-    private RoundInbox[] later;
+    private final Incoming<Object> messages;
+    /** Made when somebody sends nothing. */
+    private BitSet silent;
 
-    private int[] rounds;
-    private RoundInbox now;
-    private int kept;
-    private int heldFrom;
-    private int heldRound = -1;
-    private Object heldPayload;
+    private int silentCount;
 
-    Inbox(int n, int ahead) {
-        this.n = n;
-        this.ahead = ahead;
-        this.now = new RoundInbox(n);
+    Inbox(int n) {
+        this.messages = new Incoming<>(n);
     }
 
-    private void makeLater() {
-        int places = Integer.highestOneBit(Math.max(1, 2 * ahead - 1));
-        later = new RoundInbox[places];
-        rounds = new int[places];
-        for (int place = 0; place < places; place++) {
-            later[place] = new RoundInbox(n);
+    /** Takes what the process sent; false if something of it is here. */
+    boolean put(int from, Object payload) {
+        if (silentCount > 0 && silent.get(from)) {
+            return false;
         }
+        if (payload != NullMessage.SENT) {
+            return messages.put(from, payload);
+        }
+        if (messages.has(from)) {
+            return false;
+        }
+        if (silent == null) {
+            silent = new BitSet();
+        }
+        silent.set(from);
+        silentCount++;
+        return true;
     }
 
+    /** What an algorithm sees. */
     Mailbox<Object> mailbox() {
-        return now.mailbox();
+        return messages.mailbox();
     }
 
-    /** The number of processes heard of in the current round. */
+    /** The number of processes heard of. */
     int size() {
-        return now.size();
+        return messages.size() + silentCount;
     }
 
     PidSet heard() {
-        return now.heard();
+        return silentCount == 0 ? messages.heard() : messages.heard().or(PidSet.ofWords(silent.toLongArray()));
     }
 
-    /** Takes a message of the current round; false if its sender already has one. */
-    boolean put(int from, Object payload) {
-        return now.put(from, payload);
-    }
-
-    /** Whether messages of the later round are kept while the current one is open. */
-    boolean keeps(int round, int current) {
-        return (long) round - current <= ahead;
-    }
-
-    /** Keeps a message of a later round that is kept; false if its sender already has one. */
-    boolean keep(int round, int from, Object payload) {
-        if (later == null) {
-            makeLater();
-        }
-        int place = round & later.length - 1;
-        if (later[place].size() == 0) {
-            rounds[place] = round;
-            kept++;
-        }
-        return later[place].put(from, payload);
-    }
-
-    /** Keeps a message of a round further ahead, to which the process is on its way. */
-    void hold(int round, int from, Object payload) {
-        heldRound = round;
-        heldFrom = from;
-        heldPayload = payload;
-    }
-
-    /** Drops the message that is held, if the process did not come to its round; whether there was one. */
-    boolean dropHeld() {
-        boolean held = heldRound >= 0;
-        heldRound = -1;
-        heldPayload = null;
-        return held;
-    }
-
-    /** The current round is over. */
-    void empty() {
-        now.clear();
-    }
-
-    /** The round begins, with what came for it. */
-    void open(int round) {
-        if (kept > 0) {
-            int place = round & later.length - 1;
-            RoundInbox come = later[place];
-            if (come.size() > 0 && rounds[place] == round) {
-                later[place] = now;
-                now = come;
-                kept--;
-            }
-        }
-        if (heldRound == round) {
-            now.put(heldFrom, heldPayload);
-            dropHeld();
-        }
-    }
-
-    /** Forgets everything. */
     void clear() {
-        now.clear();
-        dropHeld();
-        if (kept > 0) {
-            for (RoundInbox some : later) {
-                some.clear();
-            }
-            kept = 0;
+        messages.clear();
+        if (silentCount > 0) {
+            silent.clear();
+            silentCount = 0;
         }
     }
 }

@@ -45,6 +45,8 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** The script of the process; null unless this is a replay. */
     final Script script;
 
+    final Sufficiency<P> sufficiency;
+
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script) {
         this.protocol = protocol;
         this.n = n;
@@ -59,6 +61,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.pristine = protocol.make();
         this.quick = (policy.ahead() + 1) * protocol.rounds().size();
         this.script = script;
+        this.sufficiency = new Sufficiency<>(this);
     }
 
     /**

@@ -2,8 +2,6 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
-import dev.earshot.specs.PidSet;
-import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import java.util.HashMap;
@@ -36,7 +34,7 @@ import java.util.Map;
  *
  * @param <P> the process
  */
-public final class RoundMachine<P extends RoundProcess<?, ?>> {
+public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> {
     /** What leads to code of the author or of a policy. */
     private enum Trigger {
         START,
@@ -48,27 +46,18 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
 
     private record Original(int round, Pid sender) {}
 
-    private final ProcessContext<P> context;
-    private final Effects effects;
-    private final ProcessHost<P> host;
-    private final Rounds<P> rounds;
-    private final Counters counters;
     private final SeededCoins coins;
-    private final int n;
-    private final int self;
 
     /** The originals of altered messages; null while there is none. */
     private Map<Original, Object> originals;
 
     RoundMachine(ProcessContext<P> context, Effects effects, SeededCoins.Listener tosses) {
-        this.context = context;
-        this.effects = effects;
-        this.counters = context.counters;
-        this.coins = new SeededCoins(tosses, context.script == null ? null : context.script.coins());
-        this.n = context.n;
-        this.self = context.self.index();
-        this.host = context.protocol.host(n, context.self, context.coordinators, coins);
-        this.rounds = new Rounds<>(context, effects, host);
+        this(new SeededCoins(tosses, context.script == null ? null : context.script.coins()), context, effects);
+    }
+
+    private RoundMachine(SeededCoins coins, ProcessContext<P> context, Effects effects) {
+        super(context, effects, context.protocol.host(context.n, context.self, context.coordinators, coins));
+        this.coins = coins;
     }
 
     /**
@@ -92,13 +81,13 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
     }
 
     private void enter(Trigger trigger, Object content, long seed, long time) {
-        if (!rounds.isNew()) {
+        if (!isNew()) {
             throw new IllegalStateException(context.self + " was started twice in one instance; a process that restarts"
                     + " without its state takes no further part in it");
         }
-        rounds.at(time);
+        at(time);
         coins.reset(seed);
-        on(trigger, self, 0, null, content);
+        on(trigger, context.self.index(), 0, null, content);
     }
 
     /**
@@ -107,17 +96,17 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
     private void on(Trigger trigger, int from, int round, SenderStatus progress, Object content) {
         try {
             switch (trigger) {
-                case START -> rounds.begin(content);
-                case RESUME -> rounds.resume((Persisted) content);
-                case RECEIVED -> rounds.message(from, round, progress, content);
-                case PRESENT -> rounds.presence(from, round, progress);
-                case TIMED_OUT -> rounds.expire(round);
+                case START -> begin(content);
+                case RESUME -> restore((Persisted) content);
+                case RECEIVED -> message(from, round, progress, content);
+                case PRESENT -> presence(from, round, progress);
+                case TIMED_OUT -> expire(round);
             }
         } catch (Throwable thrown) {
-            if (!rounds.isOthersCode() && !(thrown instanceof RefusedException)) {
+            if (!isOthersCode() && !(thrown instanceof RefusedException)) {
                 throw thrown;
             }
-            rounds.fail(thrown);
+            fail(thrown);
         }
     }
 
@@ -125,7 +114,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
     public void renew() {
         context.protocol.fields().copy(context.pristine, host.process());
         host.moveTo(0);
-        rounds.clear();
+        clear();
     }
 
     /** A message came. */
@@ -133,12 +122,12 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
         if (!isFromOther(from)) {
             return;
         }
-        if (!rounds.accepts(round, payload)) {
-            counters.badPayload++;
+        if (!accepts(round, payload)) {
+            context.counters.badPayload++;
             return;
         }
-        rounds.at(time);
-        if (progress != SenderStatus.WORKING && rounds.markDone(from)) {
+        at(time);
+        if (progress != SenderStatus.WORKING && markDone(from)) {
             return;
         }
         on(Trigger.RECEIVED, from, round, progress, payload);
@@ -157,20 +146,24 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
         }
         for (Pid sender : heard()) {
             Object sent = originals.get(new Original(round, sender));
-            if (sent != null && !Content.same(sent, rounds.messageOf(sender))) {
-                observer.altered(round, new HeardOfSets.Altered(context.self, sender, rounds.messageOf(sender)));
+            if (sent != null && !Content.same(sent, messageOf(sender))) {
+                observer.altered(round, new HeardOfSets.Altered(context.self, sender, messageOf(sender)));
             }
         }
         originals.keySet().removeIf(it -> it.round() <= round);
     }
 
+    private boolean isOther(int process) {
+        return process >= 0 && process < context.n && process != context.self.index();
+    }
+
     private boolean isFromOther(int from) {
-        if (!rounds.isRunning()) {
-            counters.stopped++;
+        if (!isRunning()) {
+            context.counters.stopped++;
             return false;
         }
-        if (from < 0 || from >= n || from == self) {
-            counters.unknownSender++;
+        if (!isOther(from)) {
+            context.counters.unknownSender++;
             return false;
         }
         return true;
@@ -182,11 +175,11 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
             return;
         }
         if (round < 0) {
-            counters.badPayload++;
+            context.counters.badPayload++;
             return;
         }
-        rounds.at(time);
-        if (progress != SenderStatus.WORKING && rounds.markDone(from) || round < host.round()) {
+        at(time);
+        if (progress != SenderStatus.WORKING && markDone(from) || round < current) {
             return;
         }
         on(Trigger.PRESENT, from, round, progress, null);
@@ -194,26 +187,26 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
 
     /** The timer set for the round ran out. */
     public void timedOut(int round, long time) {
-        if (!rounds.isRunning() || round != host.round()) {
-            counters.staleTimers++;
+        if (!isRunning() || round != current) {
+            context.counters.staleTimers++;
             return;
         }
-        rounds.at(time);
-        on(Trigger.TIMED_OUT, self, round, null, null);
+        at(time);
+        on(Trigger.TIMED_OUT, context.self.index(), round, null, null);
     }
 
     /** Another process has put out its result. */
     public void peerDone(int from, long time) {
-        if (rounds.isRunning() && from >= 0 && from < n && from != self) {
-            rounds.at(time);
-            rounds.markDone(from);
+        if (isRunning() && isOther(from)) {
+            at(time);
+            markDone(from);
         }
     }
 
     /** No process that is up needs this one any more. The caller knows this without messages from the others. */
     public void allDone() {
-        if (rounds.isRunning()) {
-            rounds.end(End.ALL_DONE);
+        if (isRunning()) {
+            end(End.ALL_DONE);
         }
     }
 
@@ -222,9 +215,9 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
         if (hasOutput()) {
             peerDone(from, time);
         } else if (isFromOther(from) && value != null) {
-            rounds.at(time);
+            at(time);
             effects.learned(from, value);
-            rounds.end(End.LEARNED);
+            end(End.LEARNED);
         }
     }
 
@@ -232,16 +225,16 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
      * The process lost its state. It must not send again what it may have sent before, nor anything else: it is out.
      */
     public void recovered(long time) {
-        if (!rounds.hasEnded()) {
-            rounds.at(time);
-            rounds.end(End.BARRED);
+        if (!hasEnded()) {
+            at(time);
+            end(End.BARRED);
         }
     }
 
     /** Stops the machine for an external reason. */
     public void stop(End reason) {
-        if (!rounds.hasEnded()) {
-            rounds.end(reason);
+        if (!hasEnded()) {
+            end(reason);
         }
     }
 
@@ -252,26 +245,6 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> {
 
     /** The number of the current round, counted from 0. */
     public int round() {
-        return host.round();
-    }
-
-    /** Whom the process has heard of so far in the current round. */
-    public PidSet heard() {
-        return rounds.heard();
-    }
-
-    /** Whether the process has put out its result. */
-    public boolean hasOutput() {
-        return rounds.hasOutput();
-    }
-
-    /** Whether it has begun and not ended. */
-    public boolean isRunning() {
-        return rounds.isRunning();
-    }
-
-    /** Whether it has ended. */
-    public boolean hasEnded() {
-        return rounds.hasEnded();
+        return current;
     }
 }

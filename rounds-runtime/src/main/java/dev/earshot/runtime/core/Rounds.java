@@ -1,6 +1,5 @@
 package dev.earshot.runtime.core;
 
-import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -10,33 +9,31 @@ import java.util.Optional;
 
 /**
  * The rounds of one process in one instance, one after the other: what comes for them, when they close, and what is
- * sent. All code of the author and of policies runs in here.
+ * sent. All code of the author and of policies runs in here. {@link RoundMachine} adds the checks of events. The two
+ * are one object, since every message passes through both.
  */
-final class Rounds<P extends RoundProcess<?, ?>> {
+sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private enum Status {
         NEW,
         RUNNING,
         ENDED
     }
 
-    private final ProcessContext<P> context;
-    private final Effects effects;
-    private final Script script;
-    private final ProcessHost<P> host;
-    private final LocalClaim<P> enforced;
-    private final Counters counters;
-    private final int n;
-    private final int self;
-    private final int kinds;
+    final ProcessContext<P> context;
+    final Effects effects;
+    final ProcessHost<P> host;
     private final Inbox inbox;
     private final Outbound outbound;
     private final Peers others;
     private final AfterDecision afterwards;
-    private final Sufficiency<P> sufficiency;
     private final Timing timing;
+    /** Made when a message first comes before its round. */
+    private LaterRounds later;
 
     private Status status = Status.NEW;
     private long now;
+    /** The number of the current round, as the host has it. */
+    int current;
     /** The place of the current round in its phase. */
     private int kind;
 
@@ -51,27 +48,29 @@ final class Rounds<P extends RoundProcess<?, ?>> {
     Rounds(ProcessContext<P> context, Effects effects, ProcessHost<P> host) {
         this.context = context;
         this.effects = effects;
-        this.enforced = context.enforced;
-        this.counters = context.counters;
-        this.script = context.script;
-        this.n = context.n;
-        this.self = context.self.index();
         this.host = host;
-        this.kinds = host.roundsPerPhase();
-        this.inbox = new Inbox(n, context.policy.ahead());
-        this.outbound = new Outbound(n, self, enforced != null, context.policy.repeat());
-        this.others = new Peers(n, context.policy.catchUp());
-        this.afterwards = new AfterDecision(kinds, context.policy.linger());
-        this.sufficiency = new Sufficiency<>(context, host, inbox);
-        this.timing = new Timing(context.timeouts, kinds);
+        this.inbox = new Inbox(context.n);
+        this.outbound = new Outbound(context.n, context.self.index(), waits(), context.policy.repeat());
+        this.others = new Peers(context.n, context.policy.catchUp());
+        this.afterwards = new AfterDecision(host.roundsPerPhase(), context.policy.linger());
+        this.timing = new Timing(context.timeouts, host.roundsPerPhase());
+    }
+
+    /** Whether the algorithm is a waiting one. */
+    private boolean waits() {
+        return context.enforced != null;
     }
 
     /** Resets it for another instance. */
     void clear() {
         inbox.clear();
+        if (later != null) {
+            later.clear();
+        }
         outbound.clear();
         others.clear();
         afterwards.clear();
+        current = 0;
         kind = 0;
         armed = false;
         expired = false;
@@ -90,16 +89,18 @@ final class Rounds<P extends RoundProcess<?, ?>> {
         return status == Status.NEW;
     }
 
-    boolean isRunning() {
+    /** Whether it has begun and not ended. */
+    public boolean isRunning() {
         return status == Status.RUNNING;
     }
 
-    boolean hasEnded() {
+    /** Whether it has ended. */
+    public boolean hasEnded() {
         return status == Status.ENDED;
     }
 
     /** Whether the process has put out its result. */
-    boolean hasOutput() {
+    public boolean hasOutput() {
         return afterwards.hasBegun();
     }
 
@@ -107,7 +108,8 @@ final class Rounds<P extends RoundProcess<?, ?>> {
         return inbox.mailbox().from(sender);
     }
 
-    PidSet heard() {
+    /** Whom the process has heard of so far in the current round. */
+    public PidSet heard() {
         return inbox.heard();
     }
 
@@ -119,9 +121,9 @@ final class Rounds<P extends RoundProcess<?, ?>> {
     /** Whether a message with this content can be one of the round. */
     boolean accepts(int round, Object payload) {
         if (payload == NullMessage.SENT) {
-            return round >= 0 && enforced != null;
+            return round >= 0 && waits();
         }
-        return round >= 0 && context.types.accepts(round == host.round() ? kind : round % kinds, payload);
+        return round >= 0 && context.types.accepts(round == current ? kind : round % host.roundsPerPhase(), payload);
     }
 
     void begin(Object input) {
@@ -136,19 +138,20 @@ final class Rounds<P extends RoundProcess<?, ?>> {
     }
 
     /** What was sent in earlier rounds is computed again from their states, so that it can be repeated. */
-    void resume(Persisted kept) {
+    void restore(Persisted kept) {
         status = Status.RUNNING;
         int round = kept.round() - kept.states().size();
         for (Object[] state : kept.states()) {
             context.protocol.fields().restore(host.process(), state);
             host.moveTo(++round);
+            current = round;
             if (round < kept.round()) {
                 running = "send";
                 host.send(outbound.next(round));
                 running = null;
             }
         }
-        kind = round % kinds;
+        kind = round % host.roundsPerPhase();
         timing.resumed(now);
         announce = true;
         effects.resumed(round);
@@ -161,7 +164,6 @@ final class Rounds<P extends RoundProcess<?, ?>> {
     }
 
     void message(int from, int round, SenderStatus progress, Object payload) {
-        int current = host.round();
         boolean again = others.isIn(from, round);
         if (round == current) {
             onTime(from, progress, payload);
@@ -181,25 +183,24 @@ final class Rounds<P extends RoundProcess<?, ?>> {
 
     private void onTime(int from, SenderStatus progress, Object payload) {
         if (!inbox.put(from, payload)) {
-            counters.duplicate++;
+            context.counters.duplicate++;
             return;
         }
-        timing.heard(host.round(), kind, from, now);
-        wake(progress, host.round());
+        timing.heard(current, kind, from, now);
+        wake(progress, current);
         settle();
     }
 
     private void late(int from, int round, boolean again) {
-        counters.late++;
-        int current = host.round();
+        context.counters.late++;
         timing.late(round, current, from, !again, now);
         // whoever is stuck in an old round repeats what it sent, or is more than one round behind
         boolean stuck = others.reached(from) == round && (again || round < current - 1);
-        if (enforced != null && stuck && !others.isDone(from)) {
+        if (waits() && stuck && !others.isDone(from)) {
             long pause = timing.pause(round);
             Object payload = outbound.again(from, round, now, pause);
             if (payload != null) {
-                counters.repeated++;
+                context.counters.repeated++;
                 effects.send(from, round, afterwards.progress(current), payload);
             }
         }
@@ -207,27 +208,30 @@ final class Rounds<P extends RoundProcess<?, ?>> {
 
     private void ahead(int from, int round, SenderStatus progress, Object payload) {
         others.raiseTarget(round);
-        if (inbox.keeps(round, host.round())) {
-            if (!inbox.keep(round, from, payload)) {
-                counters.duplicate++;
+        if (later == null) {
+            later = new LaterRounds(context.n, context.policy.ahead());
+        }
+        if ((long) round - current <= context.policy.ahead()) {
+            if (!later.keep(round, from, payload)) {
+                context.counters.duplicate++;
                 return;
             }
-            counters.kept++;
+            context.counters.kept++;
         } else if (round <= others.target()) {
-            inbox.hold(round, from, payload);
+            later.hold(round, from, payload);
         } else {
-            counters.early++;
+            context.counters.early++;
         }
         wake(progress, round);
         settle();
-        if (inbox.dropHeld()) {
+        if (later.dropHeld()) {
             // the leap did not get there
-            counters.early++;
+            context.counters.early++;
         }
     }
 
     private void wake(SenderStatus progress, int round) {
-        if (afterwards.hear(progress, round) && !outbound.has(host.round())) {
+        if (afterwards.hear(progress, round) && !outbound.has(current)) {
             send(true);
         }
     }
@@ -242,9 +246,9 @@ final class Rounds<P extends RoundProcess<?, ?>> {
         }
         expired = true;
         settle();
-        if (enforced != null && status == Status.RUNNING && host.round() == round) {
+        if (waits() && status == Status.RUNNING && current == round) {
             afterwards.stuck();
-            counters.repeated++;
+            context.counters.repeated++;
             outbound.transmit(effects, afterwards.progress(round));
         }
     }
@@ -255,8 +259,8 @@ final class Rounds<P extends RoundProcess<?, ?>> {
             end(End.LINGERED);
             return;
         }
-        if (outbound.has(host.round())) {
-            outbound.transmit(effects, afterwards.progress(host.round()));
+        if (outbound.has(current)) {
+            outbound.transmit(effects, afterwards.progress(current));
         } else {
             send(true);
         }
@@ -266,7 +270,7 @@ final class Rounds<P extends RoundProcess<?, ?>> {
     }
 
     private boolean areAllDone() {
-        return script == null && others.areAllDone();
+        return context.script == null && others.areAllDone();
     }
 
     /** Whether that was the last one, so that this machine has ended. */
@@ -279,30 +283,31 @@ final class Rounds<P extends RoundProcess<?, ?>> {
     }
 
     private void open() {
-        int round = host.round();
         armed = false;
         expired = false;
-        timing.opened(round, now);
-        inbox.open(round);
-        afterwards.open(round, others.target());
+        timing.opened(current, now);
+        if (later != null) {
+            later.open(current, inbox);
+        }
+        afterwards.open(current, others.target());
         if (!afterwards.isQuiet()) {
-            send(round >= others.target() || enforced != null);
+            send(current >= others.target() || waits());
         }
     }
 
     private void send(boolean toOthers) {
-        int round = host.round();
+        int round = current;
         Outgoing<Object> out = outbound.next(round);
         running = "send";
         host.send(out);
         running = null;
         Object own = outbound.own();
-        if (own != null && (script == null || script.hearsItself(round))) {
-            inbox.put(self, own);
+        if (own != null && (context.script == null || context.script.hearsItself(round))) {
+            inbox.put(context.self.index(), own);
         }
         if (toOthers) {
             outbound.transmit(effects, afterwards.progress(round));
-            if (announce && enforced == null && n > 1 && (out.isSilent() || out.onlyDestination() >= 0)) {
+            if (announce && !waits() && context.n > 1 && (out.isSilent() || out.onlyDestination() >= 0)) {
                 effects.presence(round, afterwards.progress(round));
             }
         }
@@ -318,7 +323,7 @@ final class Rounds<P extends RoundProcess<?, ?>> {
                 break;
             }
             if (left-- == 0 || cause == Cause.ENOUGH && quickLeft-- == 0) {
-                counters.throttled++;
+                context.counters.throttled++;
                 break;
             }
             close(cause);
@@ -336,36 +341,37 @@ final class Rounds<P extends RoundProcess<?, ?>> {
             return null;
         }
         running = "enough";
-        boolean allowed = sufficiency.isAllowed();
-        boolean enough = allowed && sufficiency.isEnough();
+        boolean allowed = context.sufficiency.isAllowed(host, inbox);
+        boolean enough = allowed && context.sufficiency.isEnough(host, inbox);
         running = null;
         if (enough) {
             return Cause.ENOUGH;
         }
-        if (!allowed || script != null) {
+        if (!allowed || context.script != null) {
             return null;
         }
-        if (host.round() < others.target()) {
+        if (current < others.target()) {
             return Cause.CATCH_UP;
         }
         return expired ? Cause.TIMEOUT : null;
     }
 
     private void close(Cause cause) {
-        int round = host.round();
+        int round = current;
         running = "update";
         host.update(inbox.mailbox());
         running = null;
+        current = round + 1;
         announce = cause == Cause.TIMEOUT;
         if (!announce) {
             timing.observe(round, kind, now);
         }
-        kind = kind + 1 == kinds ? 0 : kind + 1;
+        kind = kind + 1 == host.roundsPerPhase() ? 0 : kind + 1;
         context.closed[cause.ordinal()]++;
         context.heardOf[inbox.size()]++;
         effects.roundClosed(round, cause);
         effects.persist(round + 1);
-        inbox.empty();
+        inbox.clear();
         if (!afterwards.hasBegun()) {
             readOutput(round);
         }
@@ -377,7 +383,7 @@ final class Rounds<P extends RoundProcess<?, ?>> {
         boolean present = output.isPresent();
         running = null;
         if (present) {
-            afterwards.begin(script == null ? others.lastWorking() : Integer.MAX_VALUE);
+            afterwards.begin(context.script == null ? others.lastWorking() : Integer.MAX_VALUE);
             effects.output(round, output.get());
             if (areAllDone()) {
                 end(End.ALL_DONE);
@@ -387,14 +393,14 @@ final class Rounds<P extends RoundProcess<?, ?>> {
 
     private void arm() {
         armed = true;
-        effects.setTimer(host.round(), timing.nanos(host.round(), kind));
+        effects.setTimer(current, timing.nanos(current, kind));
     }
 
     void fail(Throwable cause) {
         effects.failed(
                 running == null
-                        ? ProcessFailure.ofPolicy(context, host.round(), cause)
-                        : ProcessFailure.of(context, running, host.round(), cause));
+                        ? ProcessFailure.ofPolicy(context, current, cause)
+                        : ProcessFailure.of(context, running, current, cause));
         end(End.FAILED);
     }
 

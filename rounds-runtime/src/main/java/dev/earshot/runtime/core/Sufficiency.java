@@ -7,10 +7,8 @@ import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 
-/** Whether what was heard in the current round lets it close. */
+/** Whether what was heard in the current round lets it close. All instances of a process share one. */
 final class Sufficiency<P extends RoundProcess<?, ?>> {
-    private final ProcessHost<P> host;
-    private final Inbox inbox;
     private final LocalClaim<P> enforced;
     private final Closing.Rule rule;
     private final int n;
@@ -19,9 +17,7 @@ final class Sufficiency<P extends RoundProcess<?, ?>> {
     private final Coordinators coordinators;
     private final Script script;
 
-    Sufficiency(ProcessContext<P> context, ProcessHost<P> host, Inbox inbox) {
-        this.host = host;
-        this.inbox = inbox;
+    Sufficiency(ProcessContext<P> context) {
         this.enforced = context.enforced;
         this.rule = context.policy.closing().rule();
         this.n = context.n;
@@ -32,27 +28,27 @@ final class Sufficiency<P extends RoundProcess<?, ?>> {
     }
 
     /** Whether it may close at all, for whatever reason. */
-    boolean isAllowed() {
+    boolean isAllowed(ProcessHost<P> host, Inbox inbox) {
         return enforced == null || enforced.holds(host.process(), inbox.size());
     }
 
     /** Whether there is no use in waiting for more. */
-    boolean isEnough() {
+    boolean isEnough(ProcessHost<P> host, Inbox inbox) {
         if (script != null) {
             return script.isComplete(host.round(), inbox.heard());
         }
         if (rule == Closing.Rule.ENOUGH) {
-            return host.enough(inbox.mailbox()) || isComplete();
+            return host.enough(inbox.mailbox()) || isComplete(inbox);
         }
-        return rule != Closing.Rule.TIMEOUT_ONLY && isEnoughByNumber();
+        return rule != Closing.Rule.TIMEOUT_ONLY && isEnoughByNumber(host, inbox);
     }
 
     /** Whether a waiting algorithm has heard of all, so that no more messages can come than came. */
-    private boolean isComplete() {
+    private boolean isComplete(Inbox inbox) {
         return enforced != null && inbox.size() == n;
     }
 
-    private boolean isEnoughByNumber() {
+    private boolean isEnoughByNumber(ProcessHost<P> host, Inbox inbox) {
         if (inbox.size() >= needed) {
             return true;
         }
