@@ -1,6 +1,7 @@
 package dev.earshot.benchmarks;
 
 import java.io.IOException;
+import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.Locale;
  */
 public final class Throughput {
     private static final int SLICES = 10;
+    private static final int MOST_PASSES = 10;
     private static final String ROW = "--row";
 
     private Throughput() {}
@@ -69,7 +71,7 @@ public final class Throughput {
         return numbers;
     }
 
-    /** Measures each engine for so many nanoseconds, after warming up for as long. */
+    /** Measures each engine for so many nanoseconds, after warming up. */
     static String row(Algorithm algorithm, int n, int inFlight, long nanos) {
         try (Engine group = GroupEngine.of(algorithm, n, inFlight);
                 Engine overBytes = GroupEngine.overBytes(algorithm, n, inFlight);
@@ -77,13 +79,32 @@ public final class Throughput {
                 Engine machines = MachineEngine.of(algorithm, n)) {
             List<Engine> engines = List.of(group, floor, machines, overBytes);
             List<Meter> meters = List.of(new Meter(), new Meter(), new Meter(), new Meter());
-            engines.forEach(engine -> engine.run(nanos));
+            warmUp(engines, nanos / SLICES);
             for (int slice = 0; slice < SLICES; slice++) {
                 for (int i = 0; i < engines.size(); i++) {
                     meters.get(i).run(engines.get(i), nanos / SLICES);
                 }
             }
             return row(algorithm, n, inFlight, meters);
+        }
+    }
+
+    /**
+     * Runs the engines in turn, as they are measured, until the compiler works for less than 2 % of a pass. Its time
+     * counts as CPU of whichever engine runs, and engines that share code make it compile that again.
+     */
+    private static void warmUp(List<Engine> engines, long slice) {
+        CompilationMXBean compiler = ManagementFactory.getCompilationMXBean();
+        for (int pass = 0; pass < MOST_PASSES; pass++) {
+            long millisBefore = compiler.getTotalCompilationTime();
+            long start = System.nanoTime();
+            for (int i = 0; i < SLICES / 2; i++) {
+                engines.forEach(engine -> engine.run(slice));
+            }
+            long compiling = (compiler.getTotalCompilationTime() - millisBefore) * 1_000_000;
+            if (50 * compiling < System.nanoTime() - start) {
+                return;
+            }
         }
     }
 
