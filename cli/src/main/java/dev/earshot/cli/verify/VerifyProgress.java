@@ -8,6 +8,8 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -73,14 +75,15 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     /** The verdicts come later, so the line avoids their words. */
     static String soFar(String protocol, List<ObligationReport> obligations) {
+        String count = Words.count(obligations.size(), "obligation");
         List<ObligationReport> open =
                 obligations.stream().filter(each -> !each.verdict().isGood()).toList();
-        String count = Words.count(obligations.size(), "obligation");
-        return "so far   " + protocol + ": "
-                + (open.isEmpty()
-                        ? "none of " + count + " is open; the cross-checks go on"
-                        : open.size() + " of " + count + " open, first \""
-                                + open.get(0).name() + "\" at " + open.get(0).where() + "; runs are looked for");
+        // one with a counterexample says more than one that was passed over
+        String state = open.stream()
+                .min(Comparator.comparing(each -> each.verdict() instanceof Verdict.Unknown))
+                .map(one -> open.size() + " of " + count + " open, such as \"" + one.name() + "\" at " + one.where())
+                .orElse("none of " + count + " is open");
+        return "so far   " + protocol + ": " + state + "; the checks go on";
     }
 
     @Override

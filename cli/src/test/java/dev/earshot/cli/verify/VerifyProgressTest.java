@@ -34,16 +34,16 @@ class VerifyProgressTest {
     @Test
     void obligations_that_hold_are_counted_without_a_verdict() {
         assertThat(soFar(Options.usual(), true))
-                .containsExactly("so far   Voting: none of 2 obligations is open; the cross-checks go on");
+                .containsExactly("so far   Voting: none of 2 obligations is open; the checks go on");
     }
 
     @Test
-    void the_first_open_obligation_is_named() {
+    void an_open_obligation_is_named() {
         assertThat(soFar(Options.usual(), false))
                 .singleElement()
                 .asString()
-                .matches("so far   Voting: 1 of 2 obligations open, first \"at the start of Vote: claimed\" at"
-                        + " VerifyProgressTest.java:\\d+; runs are looked for");
+                .matches("so far   Voting: 1 of 2 obligations open, such as \"at the start of Vote: claimed\" at"
+                        + " VerifyProgressTest.java:\\d+; the checks go on");
     }
 
     @Test
