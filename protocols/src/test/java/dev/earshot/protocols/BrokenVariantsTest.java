@@ -7,6 +7,8 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -23,6 +25,8 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Algorithms with one phrase of their source changed. A run breaks each; the shortest one stands in {@code variants.txt} beside this test.
@@ -195,6 +199,35 @@ class BrokenVariantsTest {
         }
         Golden.assertSame("variants.txt", runs.toString());
         assertThat(runs).doesNotContain("no run");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ApproximateAgreement | in.min()                   | decisions differ by 1 at most",
+                "FailureDetector      | in.has(q) ? silence.get(q) | eventual accuracy",
+                "GossipCounter        | in.min(                    | the copies converge"
+            })
+    void verify_shows_the_run_where_it_needs_a_third_input_or_good_rounds(String algorithm, String wrong, String claim)
+            throws Exception {
+        Variant variant = VARIANTS.stream()
+                .filter(it -> it.algorithm().equals(algorithm) && it.wrong().equals(wrong))
+                .findFirst()
+                .orElseThrow();
+
+        try (URLClassLoader loader = compiled(List.of(variant))) {
+            Protocol<?> protocol = Protocol.of(
+                    loader.loadClass("variant0." + algorithm),
+                    Catalog.find(algorithm).orElseThrow().defaults(variant.n()));
+            Verdict verdict = Refutations.verdict(Refutations.verified(protocol), claim);
+
+            assertThat(verdict).isInstanceOf(Verdict.Refuted.class);
+            Trace run = ((Verdict.Refuted) verdict).trace();
+            assertThat(Checks.claim(run)).startsWith(claim);
+            assertThat(run.schedule().start()).isEmpty();
+            assertThat(run.schedule().n()).isEqualTo(variant.n());
+        }
     }
 
     /** The mistake needs two liars, and so more processes than are explored or searched. */

@@ -36,6 +36,8 @@ import java.util.function.Supplier;
 final class Executions<P extends RoundProcess<?, ?>> {
     /** Where larger groups are the smallest that the constraints allow, their runs are not searched. */
     private static final int LARGEST_LEAST = 10;
+    /** A first search for runs gets this fraction of the budget. */
+    private static final int GLANCE = 20;
 
     private final Prover prover;
     private final Options options;
@@ -80,14 +82,29 @@ final class Executions<P extends RoundProcess<?, ?>> {
      * @param told is given the name of each claim that is broken, with the run, as soon as it is found
      */
     void breaking(List<StatedClaim> claims, int smallest, Known known, BiConsumer<String, Trace> told) {
+        breaking(claims, smallest, largest(), options.runningTogether(), known, told);
+    }
+
+    /** The same in one group, and with a small budget: it finds short runs. */
+    void glance(List<StatedClaim> claims, int n, Known known, BiConsumer<String, Trace> told) {
+        breaking(claims, n, n, options.runningTogether() / GLANCE, known, told);
+    }
+
+    private void breaking(
+            List<StatedClaim> claims,
+            int smallest,
+            int last,
+            long budget,
+            Known known,
+            BiConsumer<String, Trace> told) {
         Set<String> broken = new HashSet<>();
         BiConsumer<String, Trace> found = (claim, trace) -> {
             broken.add(claim);
             told.accept(claim, trace);
         };
         long effort = 0;
-        for (int n = Math.max(smallest, groups.least()); n <= largest(); n++) {
-            for (int rounds = 0; rounds <= longest() && effort <= options.runningTogether(); rounds++) {
+        for (int n = Math.max(smallest, groups.least()); n <= Math.min(last, largest()); n++) {
+            for (int rounds = 0; rounds <= longest() && effort <= budget; rounds++) {
                 for (boolean steps : known.covers(n, rounds) ? new boolean[0] : new boolean[] {false, true}) {
                     List<StatedClaim> open = claims.stream()
                             .filter(claim -> (claim.kind() == StatedClaim.Kind.STEP) == steps)

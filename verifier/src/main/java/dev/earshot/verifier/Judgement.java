@@ -13,6 +13,7 @@ import dev.earshot.verifier.session.Branches;
 import dev.earshot.verifier.session.Remainder;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
@@ -29,6 +30,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -50,11 +52,12 @@ final class Judgement<P extends RoundProcess<?, ?>> {
     private static final long SUSPICION = 100;
 
     private static final int LARGEST_EXPLORED = 5;
+    /** Among more processes than these, the solver finds a short run sooner than the explorer. */
+    private static final int EXPLORED_WELL = 2;
 
     private final Protocol<P> protocol;
     private final TransitionSystem system;
     private final Options options;
-    private final Prover searcher;
     private final Session session;
     private final Workers workers;
     private final Progress progress;
@@ -62,6 +65,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
     private final Counterexamples.Loader<P> loader;
     private final Instances<P> instances;
     private final SmallRuns<P> runs;
+    private final Executions<P> executions;
     private final Culprits culprits;
 
     /** By claim, a run from an initial state that breaks it. */
@@ -91,7 +95,6 @@ final class Judgement<P extends RoundProcess<?, ?>> {
         this.session = session;
         this.system = session.system();
         this.options = options;
-        this.searcher = searcher;
         this.workers = workers;
         this.progress = progress;
         this.culprits = culprits;
@@ -102,6 +105,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
                 system.initial().input(),
                 options.phases() * system.rounds().size(),
                 session::isCancelled);
+        this.executions = new Executions<>(searcher, options, session.groups(), protocol, loader, system);
         this.proofs = new Proofs<>(
                 session,
                 options.proving(),
@@ -137,19 +141,18 @@ final class Judgement<P extends RoundProcess<?, ?>> {
         }
         Map<Obligation, ObligationReport> failed = failed(decided);
         Set<String> failing = claims(failed.keySet(), Obligation::isFoundation);
-        if (isSuspect || !holdInSmallGroups(failing, failed)) {
+        if (!failing.isEmpty() && !holdInSmallGroups(failing, failed)) {
             suspect(failing);
         }
         List<StatedClaim> open = open().stream()
                 .filter(claim -> Floor.of(claim, failed).isPresent())
                 .toList();
-        Executions<P> executions = new Executions<>(searcher, options, session.groups(), protocol, loader, system);
         if (!open.isEmpty()) {
             int smallest = open.stream()
                     .mapToInt(claim -> Floor.of(claim, failed).getAsInt())
                     .min()
                     .getAsInt();
-            executions.breaking(open, smallest, runs::covers, this::refute);
+            executions.breaking(open, smallest, covered(open), this::refute);
         }
         if (!broken.containsKey(Obligations.DEFINEDNESS) && !settled.contains(Obligations.DEFINEDNESS)) {
             Floor.ofDefinedness(failed)
@@ -163,7 +166,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
                 .filter(claim -> claim.kind() == StatedClaim.Kind.REACHABLE)
                 .toList();
         List<Optional<Trace>> found =
-                workers.all(reachable, claim -> "runs: " + claim.name(), claim -> reaching(claim, executions));
+                workers.all(reachable, claim -> "runs: " + claim.name(), claim -> reaching(claim));
         for (int i = 0; i < reachable.size(); i++) {
             String name = reachable.get(i).name();
             found.get(i)
@@ -171,15 +174,9 @@ final class Judgement<P extends RoundProcess<?, ?>> {
                             name, session.groups().least(), LARGEST_EXPLORED, SUSPICION * options.states()))
                     .ifPresent(trace -> traces.put(name, trace));
         }
-        traces.putAll(unenforced(failed, executions));
+        traces.putAll(unenforced(failed));
         List<Report.ClaimReport> claims = new Conclusions(
-                        system,
-                        protocol.type().getName(),
-                        decided,
-                        passedOver,
-                        traces,
-                        unreached(decided, executions),
-                        culprits)
+                        system, protocol.type().getName(), decided, passedOver, traces, unreached(decided), culprits)
                 .claims();
         List<Report.Explored> explored =
                 new Meeting<>(instances, options.states(), session::isCancelled).of(claims, workers);
@@ -211,9 +208,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
     private boolean holdInSmallGroups(Set<String> failing, Map<Obligation, ObligationReport> failed) {
         Set<String> unproved = openNames();
         unproved.retainAll(claims(failed.keySet(), each -> true));
-        if (failing.isEmpty()
-                || !unproved.containsAll(failing)
-                || Floor.ofAll(failed).orElse(0) <= options.largestRun()) {
+        if (isSuspect || !unproved.containsAll(failing) || Floor.ofAll(failed).orElse(0) <= options.largestRun()) {
             return false;
         }
         // the solver's integers were bounded, and those of runs are not
@@ -224,7 +219,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
     /**
      * A run among few processes. The smallest groups are explored first: a long run is a large formula.
      */
-    private Optional<Trace> reaching(StatedClaim claim, Executions<P> executions) {
+    private Optional<Trace> reaching(StatedClaim claim) {
         int least = session.groups().least();
         return runs.reaching(claim.name(), least, Math.min(least + 2, LARGEST_EXPLORED), options.states())
                 .or(() -> executions.reaching(claim));
@@ -297,7 +292,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
         List<Obligation> open =
                 obligations.stream().filter(each -> !decided.containsKey(each)).toList();
         Map<Obligation, SmallGroups> small = session.small(workers, open);
-        suspect(claims(small.keySet(), each -> isRefuted(small, each)));
+        lookCloser(small, obligations);
         boolean rests = obligations.stream()
                 .filter(Obligation::isFoundation)
                 .anyMatch(each -> broken.containsKey(each.claim()) || isRefuted(small, each));
@@ -305,6 +300,42 @@ final class Judgement<P extends RoundProcess<?, ?>> {
         Map<Obligation, ObligationReport> ordered = new LinkedHashMap<>();
         obligations.forEach(each -> ordered.put(each, decided.get(each)));
         return ordered;
+    }
+
+    /** Looks for runs against the claims that small groups put in doubt, before any proof is tried. */
+    private void lookCloser(Map<Obligation, SmallGroups> small, List<Obligation> obligations) {
+        Set<String> failing = claims(small.keySet(), each -> isRefuted(small, each));
+        List<StatedClaim> doubted =
+                open().stream().filter(claim -> failing.contains(claim.name())).toList();
+        OptionalInt smallest = small.values().stream()
+                .flatMap(each -> each.refuted().stream())
+                .mapToInt(Outcome.Refuted::n)
+                .min();
+        if (broken.isEmpty() && !doubted.isEmpty() && smallest.getAsInt() > EXPLORED_WELL) {
+            executions.glance(doubted, smallest.getAsInt(), covered(doubted), this::refute);
+        }
+        boolean isSafeSoFar = broken.isEmpty();
+        for (GoodRounds chain : system.terminations()) {
+            if (failing.contains(chain.name()) && isSafeSoFar) {
+                runs.stalling(chain.name(), session.groups().least(), LARGEST_EXPLORED, GLANCE * options.states())
+                        .ifPresent(trace -> refute(chain.name(), trace));
+            }
+        }
+        if (obligations.stream()
+                .filter(Obligation::isFoundation)
+                .anyMatch(each -> failing.contains(each.claim()) || broken.containsKey(each.claim()))) {
+            suspect(failing);
+        } else {
+            // the invariants stand so far, and with them all other claims
+            Set<String> own = openNames();
+            own.retainAll(failing);
+            explore(own, SUSPICION);
+        }
+    }
+
+    private Executions.Known covered(List<StatedClaim> claims) {
+        Set<String> names = claims.stream().map(StatedClaim::name).collect(Collectors.toSet());
+        return (n, rounds) -> runs.covers(names, n, rounds);
     }
 
     private static Set<String> claims(Collection<Obligation> obligations, Predicate<Obligation> which) {
@@ -377,7 +408,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
     }
 
     /** For each assumption that the enforced condition does not imply, a run that shows it. */
-    private Map<String, Trace> unenforced(Map<Obligation, ObligationReport> decided, Executions<P> executions) {
+    private Map<String, Trace> unenforced(Map<Obligation, ObligationReport> decided) {
         Map<String, Trace> traces = new LinkedHashMap<>();
         for (StatedClaim assumption : system.assumptions()) {
             boolean implied = decided.entrySet().stream()
@@ -392,7 +423,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
     }
 
     /** The terminations whose obligations are proved, but whose starting states no run was found to reach. */
-    private Set<String> unreached(Map<Obligation, ObligationReport> decided, Executions<P> executions) {
+    private Set<String> unreached(Map<Obligation, ObligationReport> decided) {
         Set<String> open =
                 claims(decided.keySet(), each -> !decided.get(each).verdict().isGood());
         List<GoodRounds> restricted = system.terminations().stream()

@@ -8,6 +8,7 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.answer.Counterexample;
@@ -35,6 +36,10 @@ import java.util.function.BooleanSupplier;
 final class SmallRuns<P extends RoundProcess<?, ?>> {
     private static final long MEMORY = 1L << 30;
     private static final int VALUES = 2;
+    /** Up to this many processes, inputs that the code computes with are tried with one value more. */
+    private static final int FEW = 2;
+    /** That search gets this fraction of the states. */
+    private static final int FEWER_STATES = 10;
     /** The budget of successors per budgeted state; anything with more is too costly for a first check. */
     private static final int STEPS = 20;
 
@@ -43,8 +48,10 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     private final int rounds;
     private final BooleanSupplier cancelled;
 
-    /** For each number of processes, the number of rounds up to which all runs are known. */
-    private final Map<Integer, Integer> known = new HashMap<>();
+    /** By claim and number of processes, the number of rounds up to which all runs are known. */
+    private final Map<Searched, Integer> known = new HashMap<>();
+
+    private record Searched(String claim, int n) {}
 
     /**
      * @param input what processes start with, as it was read
@@ -76,7 +83,7 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
             Map<String, Trace> among = new LinkedHashMap<>();
             ExplorationOptions options = ExplorationOptions.of(n).withValues(VALUES);
             for (Protocol<P> protocol : instances.among(n)) {
-                Optional<Exploration> explored = explored(protocol, n, open, states);
+                Optional<Exploration> explored = explored(protocol, options, open, rounds, states);
                 complete = Math.min(
                         complete,
                         explored.filter(any -> Explorer.triesEveryLie(protocol, options))
@@ -91,12 +98,51 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
                             .forEach(claim -> undecided.add(claim.claim()));
                 }
             }
-            known.put(n, complete);
+            for (String claim : open) {
+                known.merge(new Searched(claim, n), complete, Math::max);
+            }
+            if (n <= FEW && !input.map(each -> isCovered(each, FEW)).orElse(true)) {
+                for (Protocol<P> protocol : instances.among(n)) {
+                    explored(protocol, options.withValues(VALUES + 1), open, rounds, states / FEWER_STATES)
+                            .ifPresent(explored -> shortest(explored, among));
+                }
+            }
             // what the code does in every larger group as well, it was seen to do in a smaller one
             among.forEach(told);
             open.removeAll(among.keySet());
             open.removeAll(undecided);
         }
+    }
+
+    /**
+     * A run whose good rounds do not lead to what the termination claims. Good rounds are followed only from a search
+     * that has ended, so short runs are searched before longer ones.
+     */
+    Optional<Trace> stalling(String termination, int from, int to, long states) {
+        for (int n = from; n <= to && !cancelled.getAsBoolean(); n++) {
+            ExplorationOptions options = ExplorationOptions.of(n).withValues(VALUES);
+            boolean isAnyEnded = false;
+            for (Protocol<P> protocol : instances.among(n)) {
+                int phase = protocol.rounds().size();
+                for (int length = phase; length <= rounds; length += phase) {
+                    Optional<Exploration> explored = explored(protocol, options, Set.of(termination), length, states);
+                    if (explored.isEmpty() || explored.get() instanceof Exploration.Exhausted) {
+                        break;
+                    }
+                    isAnyEnded = true;
+                    Map<String, Trace> found = new HashMap<>();
+                    shortest(explored.get(), found);
+                    found.remove(Violation.DEFINEDNESS);
+                    if (!found.isEmpty()) {
+                        return found.values().stream().findFirst();
+                    }
+                }
+            }
+            if (!isAnyEnded && !instances.among(n).isEmpty()) {
+                break;
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -109,7 +155,8 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
             for (Protocol<P> protocol : instances.among(n)) {
                 Protocol<P> opposite = protocol.withClaims(new Opposite<>(protocol.spec(), name));
                 Map<String, Trace> found = new HashMap<>();
-                explored(opposite, n, Set.of(name), states).ifPresent(explored -> shortest(explored, found));
+                explored(opposite, ExplorationOptions.of(n).withValues(VALUES), Set.of(name), rounds, states)
+                        .ifPresent(explored -> shortest(explored, found));
                 if (found.containsKey(name)) {
                     return Optional.of(Trace.execute(protocol, found.get(name).schedule(), ""));
                 }
@@ -145,14 +192,14 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Whether all runs of so many processes and rounds were seen at last, and break no claim that is still open: with
+     * Whether all runs of so many processes and rounds were seen, and break none of the claims: with
      * nothing that an operator chooses, and all inputs, or as many as there are processes where the code can only
      * compare them.
      */
-    boolean covers(int n, int length) {
+    boolean covers(Set<String> claims, int n, int length) {
         return instances.parameters().isEmpty()
                 && input.map(each -> isCovered(each, n)).orElse(true)
-                && known.getOrDefault(n, -1) >= length;
+                && claims.stream().allMatch(claim -> known.getOrDefault(new Searched(claim, n), -1) >= length);
     }
 
     private static boolean isCovered(Layout input, int n) {
@@ -181,17 +228,16 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     }
 
     /** Empty if nothing can be explored: the code of a claim throws, or no inputs can be made up. */
-    private Optional<Exploration> explored(Protocol<P> protocol, int n, Set<String> claims, long states) {
+    private Optional<Exploration> explored(
+            Protocol<P> protocol, ExplorationOptions group, Set<String> claims, int length, long states) {
         if (!protocol.inputs().isKnown()) {
             return Optional.empty();
         }
         try {
             return Optional.of(Explorer.explore(
                     protocol,
-                    ExplorationOptions.of(n)
-                            .withValues(VALUES)
-                            .withClaims(claims.toArray(String[]::new))
-                            .withRounds(rounds)
+                    group.withClaims(claims.toArray(String[]::new))
+                            .withRounds(length)
                             .withThreads(1)
                             .withBudget(new Budget(states, MEMORY, Optional.empty(), STEPS * states))
                             .watchedBy(cancelled, progress -> {})));
