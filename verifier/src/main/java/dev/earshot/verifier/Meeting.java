@@ -163,6 +163,13 @@ final class Meeting<P extends RoundProcess<?, ?>> {
         return PHASES * instance.rounds().size();
     }
 
+    private static boolean isLinkOf(Protocol<?> instance, String termination, String name) {
+        return instance.spec().terminations().stream()
+                .filter(phases -> phases.name().equals(termination))
+                .flatMap(phases -> phases.links().stream())
+                .anyMatch(link -> name.equals(termination + ": " + link.reached()));
+    }
+
     private static void compare(Protocol<?> instance, List<ClaimReport> claims, Counterexample broken) {
         if (broken.claim().equals(Violation.DEFINEDNESS)) {
             boolean known =
@@ -173,8 +180,7 @@ final class Meeting<P extends RoundProcess<?, ?>> {
             return;
         }
         for (ClaimReport claim : claims) {
-            boolean same = broken.claim().equals(claim.name())
-                    || claim.kind().equals("termination") && broken.claim().startsWith(claim.name() + ": ");
+            boolean same = broken.claim().equals(claim.name()) || isLinkOf(instance, claim.name(), broken.claim());
             if (same && isProved(claim)) {
                 throw new Disagreement(instance, claim.name(), broken.trace());
             }
