@@ -30,7 +30,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -54,6 +53,8 @@ final class Judgement<P extends RoundProcess<?, ?>> {
     private static final int LARGEST_EXPLORED = 5;
     /** Among more processes than these, the solver finds a short run sooner than the explorer. */
     private static final int EXPLORED_WELL = 2;
+    /** A run against a termination is looked for in the group of its counterexample, and in the next up to this. */
+    private static final int LARGEST_STALLING = 2;
 
     private final Protocol<P> protocol;
     private final TransitionSystem system;
@@ -307,19 +308,16 @@ final class Judgement<P extends RoundProcess<?, ?>> {
         Set<String> failing = claims(small.keySet(), each -> isRefuted(small, each));
         List<StatedClaim> doubted =
                 open().stream().filter(claim -> failing.contains(claim.name())).toList();
-        OptionalInt smallest = small.values().stream()
-                .flatMap(each -> each.refuted().stream())
-                .mapToInt(Outcome.Refuted::n)
-                .min();
-        if (broken.isEmpty() && !doubted.isEmpty() && smallest.getAsInt() > EXPLORED_WELL) {
-            executions.glance(doubted, smallest.getAsInt(), covered(doubted), this::refute);
-        }
-        boolean isSafeSoFar = broken.isEmpty();
-        for (GoodRounds chain : system.terminations()) {
-            if (failing.contains(chain.name()) && isSafeSoFar) {
-                runs.stalling(chain.name(), session.groups().least(), LARGEST_EXPLORED, GLANCE * options.states())
-                        .ifPresent(trace -> refute(chain.name(), trace));
-            }
+        smallestRefuted(small, each -> true)
+                .filter(n -> n > EXPLORED_WELL && broken.isEmpty())
+                .ifPresent(n -> executions.glance(doubted, n, covered(doubted), this::refute));
+        for (GoodRounds chain : broken.isEmpty() ? system.terminations() : List.<GoodRounds>of()) {
+            smallestRefuted(small, each -> each.claim().equals(chain.name()))
+                    .flatMap(n -> runs.stalling(chain.name(), n, GLANCE * options.states())
+                            .or(() -> n < LARGEST_STALLING
+                                    ? runs.stalling(chain.name(), n + 1, GLANCE * options.states())
+                                    : Optional.empty()))
+                    .ifPresent(trace -> refute(chain.name(), trace));
         }
         if (obligations.stream()
                 .filter(Obligation::isFoundation)
@@ -331,6 +329,15 @@ final class Judgement<P extends RoundProcess<?, ?>> {
             own.retainAll(failing);
             explore(own, SUSPICION);
         }
+    }
+
+    /** The fewest processes in a counterexample to one of these obligations. */
+    private static Optional<Integer> smallestRefuted(Map<Obligation, SmallGroups> small, Predicate<Obligation> which) {
+        return small.keySet().stream()
+                .filter(which)
+                .flatMap(each -> small.get(each).refuted().stream())
+                .map(Outcome.Refuted::n)
+                .min(Integer::compare);
     }
 
     private Executions.Known covered(List<StatedClaim> claims) {

@@ -17,10 +17,14 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.ExplorationOptions.Budget;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.transition.Layout;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,6 +44,8 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     private static final int FEW = 2;
     /** That search gets this fraction of the states. */
     private static final int FEWER_STATES = 10;
+    /** The most searches for a run against one termination. */
+    private static final int MOST_SEARCHES = 20;
     /** The budget of successors per budgeted state; anything with more is too costly for a first check. */
     private static final int STEPS = 20;
 
@@ -117,29 +123,37 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     /**
      * A run whose good rounds do not lead to what the termination claims. Good rounds are followed only from a search
      * that has ended, so short runs are searched before longer ones.
+     *
+     * @param n the number of processes
+     * @param states for all searches together
      */
-    Optional<Trace> stalling(String termination, int from, int to, long states) {
-        for (int n = from; n <= to && !cancelled.getAsBoolean(); n++) {
-            ExplorationOptions options = ExplorationOptions.of(n).withValues(VALUES);
-            boolean isAnyEnded = false;
-            for (Protocol<P> protocol : instances.among(n)) {
-                int phase = protocol.rounds().size();
-                for (int length = phase; length <= rounds; length += phase) {
-                    Optional<Exploration> explored = explored(protocol, options, Set.of(termination), length, states);
-                    if (explored.isEmpty() || explored.get() instanceof Exploration.Exhausted) {
-                        break;
-                    }
-                    isAnyEnded = true;
-                    Map<String, Trace> found = new HashMap<>();
-                    shortest(explored.get(), found);
-                    found.remove(Violation.DEFINEDNESS);
-                    if (!found.isEmpty()) {
-                        return found.values().stream().findFirst();
+    Optional<Trace> stalling(String termination, int n, long states) {
+        ExplorationOptions options = ExplorationOptions.of(n).withValues(VALUES);
+        List<Protocol<P>> open = new ArrayList<>(instances.among(n));
+        long left = states;
+        for (int phases = 1; !open.isEmpty(); phases++) {
+            for (Iterator<Protocol<P>> each = open.iterator(); each.hasNext(); ) {
+                if (left <= 0 || cancelled.getAsBoolean()) {
+                    return Optional.empty();
+                }
+                Protocol<P> protocol = each.next();
+                int length = phases * protocol.rounds().size();
+                Optional<Exploration> explored = explored(protocol, options, Set.of(termination), length, left);
+                if (explored.orElse(null) instanceof Exploration.Refuted refuted) {
+                    Optional<Trace> run = refuted.counterexamples().stream()
+                            .filter(it -> !it.claim().equals(Violation.DEFINEDNESS))
+                            .map(Counterexample::trace)
+                            .min(Comparator.comparingInt(
+                                    it -> it.schedule().rounds().size()));
+                    if (run.isPresent()) {
+                        return run;
                     }
                 }
-            }
-            if (!isAnyEnded && !instances.among(n).isEmpty()) {
-                break;
+                left -= states / MOST_SEARCHES
+                        + explored.map(it -> it.summary().tally().nodes()).orElse(0L);
+                if (length >= rounds || explored.isEmpty() || explored.get() instanceof Exploration.Exhausted) {
+                    each.remove();
+                }
             }
         }
         return Optional.empty();
