@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -94,7 +95,9 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         return new Answer(
                 Exit.REFUTED,
                 text,
-                data(facts(), Optional.of(Map.of("claim", "agreement", "results", decisions.toString()))),
+                data(
+                        facts(),
+                        Optional.of(new TreeMap<>(Map.of("claim", "agreement", "results", decisions.toString())))),
                 summary(1));
     }
 
@@ -216,13 +219,15 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         data.put("rounds", facts.rounds().size());
         Map<String, Object> predicates = new LinkedHashMap<>();
         facts.predicates()
-                .forEach((name, held) -> predicates.put(name, Map.of("held", held.rounds(), "asked", held.asked())));
+                .forEach((name, held) ->
+                        predicates.put(name, new TreeMap<>(Map.of("held", held.rounds(), "asked", held.asked()))));
         data.put("predicates", predicates);
         data.put("assumptions", facts.assumptions());
         data.put(
                 "broken",
                 facts.broken()
-                        .map(broken -> Map.of("assumption", broken.assumption(), "round", broken.round()))
+                        .map(broken ->
+                                new TreeMap<>(Map.of("assumption", broken.assumption(), "round", broken.round())))
                         .orElse(null));
         List<Object> terminations = new ArrayList<>();
         for (GoodPhaseFacts each : facts.goodPhases()) {
