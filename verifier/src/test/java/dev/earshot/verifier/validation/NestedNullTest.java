@@ -82,4 +82,45 @@ class NestedNullTest {
 
         assertThat(result.impossible()).isLessThan(20);
     }
+
+    /** Random numbers hardly ever fit it. */
+    record Spaced(short low, short middle, short high) {
+        Spaced {
+            if (middle != low + 1000 || high != middle + 1000) {
+                throw new IllegalArgumentException("not evenly spaced");
+            }
+        }
+    }
+
+    static final class Picky extends DecidingProcess<Boolean, Boolean> {
+        Spaced kept;
+
+        @Override
+        protected void init(Boolean input) {
+            kept = new Spaced((short) 7, (short) 1007, (short) 2007);
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Stay());
+        }
+
+        final class Stay extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {}
+
+            @Override
+            public void update(Mailbox<Boolean> in) {}
+        }
+    }
+
+    @Test
+    void a_note_says_if_most_cases_could_not_be_made() {
+        Protocol<Picky> protocol = Protocol.of(Picky::new);
+
+        List<String> notes = new Verifier(Options.usual().validating(20), Progress.none(), Reader.create())
+                .validate(protocol, Reader.create().read(protocol));
+
+        assertThat(notes).anyMatch(note -> note.contains(" of 20 random cases were not compared"));
+    }
 }
