@@ -54,7 +54,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
     /** Among more processes than these, the solver finds a short run sooner than the explorer. */
     private static final int EXPLORED_WELL = 2;
     /** A run against a termination is looked for in the group of its counterexample, and in the next up to this. */
-    private static final int LARGEST_STALLING = 2;
+    private static final int LARGEST_STALLING = 3;
 
     private final Protocol<P> protocol;
     private final TransitionSystem system;
