@@ -63,6 +63,7 @@ final class WatchCommand implements Command {
             while (files(places).equals(verified)) {
                 Thread.sleep(PAUSE_MILLIS);
             }
+            console.err().println("class files have changed");
         }
     }
 
