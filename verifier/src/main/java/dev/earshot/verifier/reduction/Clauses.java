@@ -146,7 +146,7 @@ public final class Clauses {
         Function proxy =
                 Function.of("proxy" + ++proxies, free.stream().map(Var::sort).toList(), Sort.BOOL, Role.PROXY);
         Term named = Terms.apply(proxy, List.copyOf(free));
-        add(origin, Terms.or(Terms.not(named), formula));
+        distribute(origin, List.of(Terms.not(named)), formula);
         return named;
     }
 

@@ -106,6 +106,20 @@ class SequentsTest {
         assertThat(more[0]).isGreaterThan(SEEDS / 20);
     }
 
+    @Test
+    void a_disjunct_over_too_many_variables_is_named_once() {
+        Function near = Function.of("near", List.of(Sort.PID, Sort.PID), Sort.BOOL, Role.STATE);
+        List<Var> three = List.of(Q, Var.fresh("r", Sort.PID), Var.fresh("s", Sort.PID));
+        Term some = Terms.or(three.stream().map(q -> Terms.apply(near, P, q)).toList());
+        Term wide = Terms.forAll(P, Terms.or(Terms.apply(near, P, P), Terms.forAll(three, some)));
+        Sequent sequent = new Sequent("wide", List.of(new Labelled("wide", wide)), new Labelled("no", Literal.FALSE));
+
+        assertThat(Clauses.of(new Leaf(List.of(), sequent), Tier.LEAN))
+                .filteredOn(clause -> clause.origin().equals("wide"))
+                .extracting(clause -> clause.variables().size())
+                .containsExactly(4, 1);
+    }
+
     private static Term conjunction(Sequent sequent) {
         return Terms.and(sequent.hypotheses().stream().map(Labelled::formula).toList());
     }
