@@ -243,8 +243,10 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
      *
      * @param changed the length of the prefix that {@code to} shares with the previous one for the same {@code from};
      *     otherwise 0
+     * @return how many renamed steps were tried besides
      */
-    public void onStep(int[] from, int[] to, int changed, Expander<P> expander, int depth, Symmetry<P> symmetry) {
+    public int onStep(int[] from, int[] to, int changed, Expander<P> expander, int depth, Symmetry<P> symmetry) {
+        int renamings = 0;
         for (int i : onSteps) {
             boolean tried = symmetry != null && symmetry.triesClaims();
             boolean known = pieces.get(i).knowsTrue(from, to, values == null ? changed : 0, tried);
@@ -258,8 +260,10 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
             tryValues(i, from, to, expander, holds);
             if (tried && !known) {
                 tryNames(i, from, to, expander, symmetry, holds);
+                renamings += symmetry.trials().size();
             }
         }
+        return renamings;
     }
 
     /** Whether all claims about steps are known to be true of every step from the state by these choices. */

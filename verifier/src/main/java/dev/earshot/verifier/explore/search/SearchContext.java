@@ -137,13 +137,14 @@ final class SearchContext<P extends RoundProcess<?, ?>> {
 
         @Override
         public void next(int[] successor, int changed) {
-            if (++steps == STEPS_UNTIL_CHECKED) {
+            if (++steps >= STEPS_UNTIL_CHECKED) {
+                int spent = steps;
                 steps = 0;
-                plan.deadline().spend(STEPS_UNTIL_CHECKED);
+                plan.deadline().spend(spent);
             }
             moves = true;
             if (checks.speaksOfSteps()) {
-                checks.onStep(state, successor, changed, expander, depth, symmetry);
+                steps += checks.onStep(state, successor, changed, expander, depth, symmetry);
             }
             int[] found = successor;
             int from = changed;
