@@ -32,6 +32,8 @@ final class Known {
         COORDINATOR,
         /** The number of a process, or how processes or messages print. */
         NUMBER_OF_PROCESS,
+        /** The number of distinct values; by an equality that is not transitive it depends on which process is first. */
+        COUNTS_VALUES,
         /** The order or equality that messages state of themselves. */
         OWN_ORDER,
         /** It changes an object, which only the code that made it may notice. */
@@ -83,8 +85,7 @@ final class Known {
         }
         if (owner.getSimpleName().equals("Global") && name.equals("distinct")
                 || owner == Consensus.class && name.equals("atMost")) {
-            // an equality that is not transitive makes their number depend on which process comes first
-            return Use.NUMBER_OF_PROCESS;
+            return Use.COUNTS_VALUES;
         }
         if (owner.getSimpleName().equals("Global")) {
             return descriptor.startsWith("(Ldev/earshot/specs/Pid;)") ? Use.PROCESS : Use.NOTHING;

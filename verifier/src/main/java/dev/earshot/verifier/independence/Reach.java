@@ -106,6 +106,9 @@ final class Reach {
             Open next = open.remove();
             scan(next.method(), next.because());
         }
+        if (ownOrder && uses.contains(Known.Use.COUNTS_VALUES)) {
+            namesProcess();
+        }
     }
 
     /** A method of this name runs, of whatever class. */
