@@ -51,10 +51,10 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_reduction_knows_only_the_logic = noClasses()
             .that()
-            .resideInAPackage("dev.earshot.verifier.reduction")
+            .resideInAPackage("dev.earshot.verifier.reduction..")
             .should()
             .dependOnClassesThat()
-            .resideOutsideOfPackages("dev.earshot.verifier.reduction", "dev.earshot.verifier.formula..", "java..");
+            .resideOutsideOfPackages("dev.earshot.verifier.reduction..", "dev.earshot.verifier.formula..", "java..");
 
     @ArchTest
     static final ArchRule the_solver_knows_only_logic_and_reduction = noClasses()

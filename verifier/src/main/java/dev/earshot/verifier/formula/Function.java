@@ -13,6 +13,9 @@ public final class Function implements Symbol {
     /** The number of processes, {@code n >= 1}. */
     public static final Function N = of("n", List.of(), Sort.INT, Role.PARAMETER);
 
+    /** {@code #(p)}: another integer for each process, by which claims can tell the first of several. */
+    public static final Function NUMBER = of("#", List.of(Sort.PID), Sort.INT, Role.PARAMETER);
+
     /** The number of a process, from 0 to n - 1. No field can have its name. */
     public static final Function POSITION = of("ring-position", List.of(Sort.PID), Sort.INT, Role.RING);
 

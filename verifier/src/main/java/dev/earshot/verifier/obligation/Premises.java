@@ -1,5 +1,6 @@
 package dev.earshot.verifier.obligation;
 
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
@@ -63,7 +64,7 @@ public final class Premises {
     List<Labelled> processes() {
         List<Labelled> premises = new ArrayList<>();
         premises.add(new Labelled("there are processes", Terms.ge(Terms.n(), Terms.integer(1))));
-        if (system.speaksOf(Vocabulary.NUMBER)) {
+        if (system.speaksOf(Function.NUMBER)) {
             premises.add(new Labelled("processes have different numbers", Vocabulary.numbered()));
         }
         return premises;

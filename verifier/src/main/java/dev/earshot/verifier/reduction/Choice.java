@@ -9,8 +9,10 @@ import java.util.function.Supplier;
  * @param path as in {@link Leaf}
  * @param goal the goal, for people
  * @param alternatives most promising first; at least one
+ * @param isFirstLikely whether the first is right so often that nothing is gained by testing it on small groups
  */
-public record Choice(List<String> path, String goal, List<Alternative> alternatives) implements Task {
+public record Choice(List<String> path, String goal, List<Alternative> alternatives, boolean isFirstLikely)
+        implements Task {
     /** The choice between these. */
     public Choice {
         path = List.copyOf(path);

@@ -14,6 +14,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.distinct.ValueCounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,23 +32,26 @@ public final class Splitting {
     private static final int DEPTH = 3;
 
     private final String name;
+    private final ValueCounts valueCounts;
     private int constants;
 
-    private Splitting(String name) {
+    private Splitting(String name, ValueCounts valueCounts) {
         this.name = name;
+        this.valueCounts = valueCounts;
     }
 
     /** The tasks that together prove the sequent; none if it is trivial. */
     public static List<Task> tasks(Sequent plain) {
         Naming naming = new Naming();
         List<Labelled> hypotheses = new ArrayList<>();
-        Sequent inlined = Inlining.inline(conjuncts(plain));
+        ValueCounts valueCounts = new ValueCounts(new Naming.Alpha()::canonical, naming::named);
+        Sequent inlined = valueCounts.abstracted(Inlining.inline(conjuncts(plain)));
         for (Labelled hypothesis : inlined.hypotheses()) {
             hypotheses.add(new Labelled(hypothesis.label(), naming.named(hypothesis.formula())));
         }
         Term goal = naming.named(inlined.goal().formula());
         hypotheses.addAll(naming.definitions());
-        Splitting splitting = new Splitting(plain.name());
+        Splitting splitting = new Splitting(plain.name(), valueCounts);
         ProofContext start = new ProofContext(List.of(), List.of(), DEPTH);
         for (Labelled hypothesis : hypotheses) {
             start = splitting.assume(start, hypothesis.label(), NormalForm.of(hypothesis.formula()));
@@ -192,7 +196,21 @@ public final class Splitting {
                 return choice(now, goal, values);
             }
         }
-        return leaf(now, goal);
+        return solved(now, goal);
+    }
+
+    /** One leaf, or one for each portion of lemmas on numbers of values. */
+    private Task solved(ProofContext now, Labelled goal) {
+        Leaf leaf = leaf(now, goal);
+        List<Choice.Alternative> alternatives = valueCounts.ways(leaf.sequent(), now.about()).stream()
+                .map(way -> new Choice.Alternative(way.name(), () -> {
+                    Term lemmas = NormalForm.of(way.lemmas());
+                    return List.of(leaf(assume(now.trying(way.name()), "meaning of distinct", lemmas), goal));
+                }))
+                .toList();
+        return alternatives.isEmpty()
+                ? leaf
+                : new Choice(now.path(), goal.formula().toString(), alternatives, !valueCounts.areInGoal());
     }
 
     private Leaf leaf(ProofContext now, Labelled goal) {
@@ -213,7 +231,7 @@ public final class Splitting {
             alternatives.add(new Choice.Alternative(
                     witness.toString(), () -> goal(tried, new Labelled(goal.label(), instance))));
         }
-        alternatives.add(new Choice.Alternative("any witness", () -> List.of(leaf(now, goal))));
-        return new Choice(now.path(), goal.formula().toString(), alternatives);
+        alternatives.add(new Choice.Alternative("any witness", () -> List.of(solved(now, goal))));
+        return new Choice(now.path(), goal.formula().toString(), alternatives, true);
     }
 }

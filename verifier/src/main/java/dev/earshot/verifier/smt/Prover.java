@@ -1,5 +1,6 @@
 package dev.earshot.verifier.smt;
 
+import dev.earshot.verifier.formula.Fingerprint;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -13,6 +14,7 @@ import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -232,6 +234,7 @@ public final class Prover {
 
         private final SmallGroups small;
         private final Map<Key, Proof> made = new HashMap<>();
+        private final Map<ByteBuffer, Boolean> tested = new HashMap<>();
 
         Attempts(SmallGroups small) {
             this.small = small;
@@ -249,7 +252,7 @@ public final class Prover {
         private Proof of(Key key, int fraction) {
             Proof proof = made.get(key);
             if (proof == null || proof.isCutShort && fraction == 1) {
-                proof = new Proof(settings.attempts().get(key.index()), key.oldestFirst());
+                proof = new Proof(settings.attempts().get(key.index()), key.oldestFirst(), tested);
                 proof.cap = Math.max(1, proof.limit / fraction);
                 proof.succeeded = proof.of(new Flattening(key.sequent()).plain());
                 small.spend(proof.effort);
@@ -286,8 +289,9 @@ public final class Prover {
         Sequent plain = new Flattening(sequent).plain();
         long effort = 0;
         Proof last = null;
+        Map<ByteBuffer, Boolean> tested = new HashMap<>();
         for (Settings.Attempt attempt : settings.attempts()) {
-            last = new Proof(attempt, false);
+            last = new Proof(attempt, false, tested);
             boolean proved = last.of(plain);
             effort += last.effort;
             if (proved) {
@@ -308,7 +312,7 @@ public final class Prover {
         Sequent never = new Sequent(name, hypotheses, new Labelled("never", Literal.FALSE));
         Settings.Attempt usual = settings.attempts().get(0);
         Effort little = new Effort(usual.effort().perCheck(), usual.effort().perCheck());
-        Proof proof = new Proof(new Settings.Attempt(usual.tier(), little, usual.seed()), false);
+        Proof proof = new Proof(new Settings.Attempt(usual.tier(), little, usual.seed()), false, new HashMap<>());
         return proof.of(new Flattening(never).plain());
     }
 
@@ -400,6 +404,9 @@ public final class Prover {
     private final class Proof {
         private final Settings.Attempt attempt;
         private final Guidance guidance;
+        /** Whether small groups refute a leaf, by its fingerprint; the attempts at one goal share that. */
+        private final Map<ByteBuffer, Boolean> tested;
+
         private long effort;
         /** Units for the next check. */
         private long limit;
@@ -421,7 +428,8 @@ public final class Prover {
         private String reason = "";
         private boolean succeeded;
 
-        Proof(Settings.Attempt attempt, boolean oldestFirst) {
+        Proof(Settings.Attempt attempt, boolean oldestFirst, Map<ByteBuffer, Boolean> tested) {
+            this.tested = tested;
             this.guidance = new Guidance(attempt.tier(), attempt.seed(), oldestFirst);
             this.attempt = attempt;
             this.limit = attempt.effort().perCheck();
@@ -468,7 +476,9 @@ public final class Prover {
             for (long budget = Math.max(1, full / GLANCE); !open.isEmpty(); budget = full) {
                 List<Choice.Alternative> exhausted = new ArrayList<>();
                 for (Choice.Alternative alternative : open) {
-                    if (nearest != null && budget < full && isRefuted(alternative)) {
+                    boolean isLastResort = alternative == open.get(open.size() - 1);
+                    boolean isTested = nearest != null || !choice.isFirstLikely() && !isLastResort;
+                    if (isTested && budget < full && isRefuted(alternative)) {
                         continue;
                     }
                     int before = leaves;
@@ -505,13 +515,23 @@ public final class Prover {
         /** Whether a small group shows that what has to be proved for the alternative is false. */
         private boolean isRefuted(Choice.Alternative alternative) {
             for (Task task : alternative.tasks().get()) {
-                for (int n = SMALL; task instanceof Leaf leaf && n > 1; n--) {
-                    SearchResult search =
-                            finite.refute(leaf.sequent(), n, settings.finite().perCheck() / GLANCE);
-                    effort += search.effort();
-                    if (search instanceof SearchResult.Found) {
-                        return true;
-                    }
+                if (task instanceof Leaf leaf
+                        && tested.computeIfAbsent(
+                                ByteBuffer.wrap(new Fingerprint().of(leaf.sequent())),
+                                key -> isRefuted(leaf, alternative))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean isRefuted(Leaf leaf, Choice.Alternative alternative) {
+            for (int n = SMALL; n > 1; n--) {
+                SearchResult search =
+                        finite.refute(leaf.sequent(), n, settings.finite().perCheck() / GLANCE);
+                effort += search.effort();
+                if (search instanceof SearchResult.Found) {
+                    return true;
                 }
             }
             return false;

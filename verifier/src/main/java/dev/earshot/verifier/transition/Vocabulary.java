@@ -23,8 +23,6 @@ public final class Vocabulary {
     public static final Function ALIVE_AFTER = ALIVE.as("alive'", Role.ENVIRONMENT);
     /** {@code coord(k)}: the coordinator with the number k. */
     public static final Function COORDINATOR = Function.of("coord", List.of(Sort.INT), Sort.PID, Role.COORDINATOR);
-    /** {@code #(p)}: the number of p, by which claims can tell the first of several processes. */
-    public static final Function NUMBER = Function.of("#", List.of(Sort.PID), Sort.INT, Role.PARAMETER);
     /** {@code phase}: the number of the phase at the moment a formula speaks of, {@code phase >= 0}. */
     public static final Function PHASE = Function.of("phase", List.of(), Sort.INT, Role.PARAMETER);
 
@@ -43,7 +41,9 @@ public final class Vocabulary {
         Var p = Var.fresh("p", Sort.PID);
         Var q = Var.fresh("q", Sort.PID);
         return Terms.forAll(
-                List.of(p, q), Terms.implies(Terms.eq(Terms.apply(NUMBER, p), Terms.apply(NUMBER, q)), Terms.eq(p, q)));
+                List.of(p, q),
+                Terms.implies(
+                        Terms.eq(Terms.apply(Function.NUMBER, p), Terms.apply(Function.NUMBER, q)), Terms.eq(p, q)));
     }
 
     /** {@code sho(p, q)}. */

@@ -93,7 +93,7 @@ public final class ExecutedStructure implements JavaValues.Filling {
         for (int p = 0; p < n(); p++) {
             Value process = new Value.Process(p);
             boolean lives = executed.alive().contains(p);
-            builder.set(Vocabulary.NUMBER, List.of(process), new Value.Int(p));
+            builder.set(Function.NUMBER, List.of(process), new Value.Int(p));
             builder.set(Vocabulary.ALIVE, List.of(process), new Value.Truth(lives));
             builder.set(Vocabulary.ALIVE_AFTER, List.of(process), new Value.Truth(lives && kernel.contains(p)));
             for (int q = 0; q < n(); q++) {

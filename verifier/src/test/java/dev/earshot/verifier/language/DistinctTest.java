@@ -10,6 +10,7 @@ import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
@@ -18,6 +19,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.independence.CodeFacts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -155,6 +157,67 @@ class DistinctTest {
                 .satisfies(refusal -> assertThat(refusal.text()).contains("Near, which has an equals of its own"));
         assertThat(Explorer.explore(protocol, ExplorationOptions.of(3).withValues(3)))
                 .isInstanceOf(Exploration.Refuted.class);
+    }
+
+    @Test
+    void values_with_the_usual_equality_are_not_counted_again_under_other_names() {
+        assertThat(namesProcesses(Protocol.of(() -> new Few(2)))).isFalse();
+        assertThat(namesProcesses(Protocol.of(Vague::new, spec -> {}))).isTrue();
+    }
+
+    private static boolean namesProcesses(Protocol<?> protocol) {
+        StateClaim<Deciding> counts = g -> g.distinct(p -> p.x) <= 2;
+        return CodeFacts.of(protocol, List.of(counts), List.of()).namesProcesses();
+    }
+
+    /** Takes the greatest value if fewer than k are not heard of. */
+    static final class Greatest extends DecidingProcess<Integer, Integer> {
+        @Parameter("how many values are allowed")
+        final int k;
+
+        int x;
+
+        Greatest(int k) {
+            this.k = k;
+        }
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Hear());
+        }
+
+        final class Hear extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(x);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                if (round() == 0 && !in.isEmpty() && n() - in.size() < k) {
+                    decide(in.max());
+                }
+            }
+        }
+
+        static final class Claims implements Specification<Greatest> {
+            @Override
+            public void specify(Spec<Greatest> spec) {
+                spec.constrain("k is positive", p -> p.k >= 1);
+                spec.invariant("none decides at the start", g -> g.round() > 0 || g.none(p -> p.decided()));
+                spec.invariant("k", Consensus.atMost(p -> p.k));
+            }
+        }
+    }
+
+    @Test
+    void values_are_bounded_by_the_processes_that_one_has_not_heard_of_for_every_k() {
+        assertThat(verdicts(Protocol.of(() -> new Greatest(2)))).contains("PROVED for all n with: k is positive k");
     }
 
     private static List<String> verdicts(Protocol<?> protocol) {

@@ -10,6 +10,7 @@ import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
@@ -95,13 +96,14 @@ final class GlobalMeanings {
         Equality.requireBuiltIn(call, content);
         Values values = new Values(call, p, present, content);
         Var q = values.process(1);
-        Term before = Terms.lt(Terms.apply(Vocabulary.NUMBER, q), Terms.apply(Vocabulary.NUMBER, p));
+        Term before = Terms.lt(Terms.apply(Function.NUMBER, q), Terms.apply(Function.NUMBER, p));
         Term known = Terms.exists(q, Terms.and(before, values.at(q), values.same(p, q)));
         List<Term> atMost = new ArrayList<>();
+        boolean isSingle = content instanceof Datum.Atom;
         for (int k = 0; k <= FEW; k++) {
             atMost.add(values.atMost(k, List.of()));
         }
-        return new Val.Distinct(Terms.count(p, Terms.and(present, Terms.not(known))), atMost);
+        return new Val.Distinct(Terms.count(p, Terms.and(present, Terms.not(known))), atMost, isSingle);
     }
 
     /** The values that a term has at the processes, if it has one there. */

@@ -32,15 +32,19 @@ public sealed interface Val {
      *
      * @param count the number
      * @param atMost by k, that there are at most k, said without counting; for the least k only
+     * @param isSingle whether a value is one term; only of those can a proof use the number
      */
-    record Distinct(Term count, List<Term> atMost) implements Val {
+    record Distinct(Term count, List<Term> atMost, boolean isSingle) implements Val {
         /** Copies the list. */
         public Distinct {
             atMost = List.copyOf(atMost);
         }
 
-        /** When there are at most k: by counting only where k is greater than those for which it is said without. */
+        /** When there are at most k. A small constant needs no counting. */
         Term atMost(Term k) {
+            if (isSingle && !(k instanceof Literal few && few.value() < atMost.size() - 1)) {
+                return Terms.le(count, k);
+            }
             Term least = Terms.integer(0);
             Term greatest = Terms.integer(atMost.size() - 1L);
             List<Term> all = new ArrayList<>();
