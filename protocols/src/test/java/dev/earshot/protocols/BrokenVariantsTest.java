@@ -85,12 +85,7 @@ class BrokenVariantsTest {
                     "in.isComplete() ? est : in.min(Candidate::est)"),
             new Variant(
                     "KSetEarlyStopping", 2, "the alive decide at most k values", "if (canDecide)", "if (!canDecide)"),
-            new Variant(
-                    "KSetEarlyStopping",
-                    3,
-                    "with c crashes all have decided after round min(c/k + 2, f/k + 1)",
-                    "needed += k",
-                    "needed += 1"),
+            new Variant("KSetEarlyStopping", 3, "who goes on counts k in each round", "needed += k", "needed += 1"),
             new Variant(
                     "MultiLastVoting",
                     3,

@@ -122,20 +122,18 @@ class CatalogExplorationTest {
     }
 
     @Test
-    void flood_min_for_three_values_is_explored_as_it_is_not_proved() {
+    void flood_min_for_three_values_holds_among_four() {
         assertThreeValues(4, 3928);
     }
 
     @Test
     @Tag("heavy")
-    void flood_min_for_three_values_is_explored_among_as_many_as_a_minute_allows() {
+    void flood_min_for_three_values_holds_among_ten() {
         assertThreeValues(10, 138_304_064);
     }
 
     private static void assertThreeValues(int n, long states) {
-        Protocol<KSetFloodMin<Integer>> stated = Protocol.of(() -> new KSetFloodMin<Integer>(3, 3));
-        Protocol<?> protocol =
-                stated.withClaims(spec -> spec.include(stated.spec(), name -> !name.equals("1 <= k <= 2")));
+        Protocol<?> protocol = Protocol.of(() -> new KSetFloodMin<Integer>(3, 3));
 
         Exploration exploration = Explorer.explore(
                 protocol, ExplorationOptions.of(n).withValues(4).withClaims("at most k values are decided"));

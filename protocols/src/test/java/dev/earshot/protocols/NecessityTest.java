@@ -26,7 +26,7 @@ class NecessityTest {
             "all have decided after round f + 1",
             "all hold what is delivered by one that all heard of",
             // a property needs it in the state itself, and random steps ask only one round later
-            "all can decide once one of the alive has decided early",
+            "all can decide once one of the alive has decided",
             "terms are of phases so far",
             "a view that is held continues all that are installed, or each of its quorums knows a later vote",
             "leases do not overlap",

@@ -1,6 +1,5 @@
 package dev.earshot.protocols.agreement;
 
-import dev.earshot.specs.Condition;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Global;
@@ -10,9 +9,9 @@ import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
-import dev.earshot.specs.Term;
 import dev.earshot.specs.heardof.PerRound;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * {@link KSetFloodMin} that takes c/k + 2 rounds if only c crash: who misses fewer than k more than in the round before holds
@@ -25,8 +24,8 @@ import java.util.List;
  * count: the alive hold at most k values from the first decision on, and they take up no others. A process that has decided
  * repeats its last message, where that of the paper halts.
  *
- * <p>The code is right for every k. The constraint allows k = 1 and k = 2, which are proved: the prover counts values only by
- * naming each of them. The tests sample k = 3.
+ * <p>A proof cannot multiply k by the number of the round. So the claims count rounds by the field {@code needed}, which is
+ * never negative and grows by k in each.
  *
  * <p>Source: P. Raipin Parvédy, M. Raynal, C. Travers, "Early-stopping k-set agreement in synchronous systems prone to any number
  * of process crashes", PaCT 2005.
@@ -40,7 +39,7 @@ public final class KSetEarlyStopping<V extends Comparable<V>> extends DecidingPr
     @Parameter("how many processes may crash, 0 <= f < n")
     final int f;
 
-    @Parameter("how many values may be decided, 1 <= k <= 2")
+    @Parameter("how many values may be decided, 1 <= k <= n")
     final int k;
 
     V est;
@@ -93,7 +92,7 @@ public final class KSetEarlyStopping<V extends Comparable<V>> extends DecidingPr
         @Override
         public void specify(Spec<KSetEarlyStopping<V>> spec) {
             spec.constrain("0 <= f < n", p -> 0 <= p.f && p.f < p.n());
-            spec.constrain("1 <= k <= 2", p -> 1 <= p.k && p.k <= 2);
+            spec.constrain("1 <= k <= n", p -> 1 <= p.k && p.k <= p.n());
             spec.assume(PerRound.synchronousCrash(p -> p.f));
 
             spec.invariant("at most f have crashed", g -> g.forAll(p -> crashed(g) <= p.f));
@@ -103,66 +102,51 @@ public final class KSetEarlyStopping<V extends Comparable<V>> extends DecidingPr
             spec.invariant(
                     "who goes on has missed k more in each round",
                     g -> g.forAll(p -> p.decided()
-                            || p.needed == kPerRound(p)
+                            || g.forAll(q -> q.decided() || q.needed == p.needed)
+                                    && 0 <= p.needed
                                     && p.needed <= p.f
                                     && p.needed <= (long) g.n() - p.heard + (p.canDecide ? p.k : 0)));
             spec.invariant(
                     "who can decide holds one of the k smallest values",
-                    g -> g.forAll(p -> !g.alive(p) || !p.canDecide || isSmall(g, p)));
+                    g -> g.forAll(p -> !g.alive(p) || !p.canDecide || valuesBelow(g, p) < p.k));
             spec.invariant(
                     "who has decided keeps that value",
                     g -> g.forAll(p -> !p.decided() || p.canDecide && p.decided(p.est)));
             spec.invariant(
-                    "all can decide once one of the alive has decided early",
-                    g -> g.forAll(
-                            p -> g.forAll(q -> !g.alive(p) || !p.decided() || kPerRound(p) > p.f || q.canDecide)));
+                    "all can decide once one of the alive has decided",
+                    g -> g.forAll(p -> g.forAll(q -> !g.alive(p) || !p.decided() || q.canDecide)));
             spec.invariant("values are inputs", (init, now) -> now.forAll(p -> init.exists(q -> q.est.equals(p.est))));
 
             spec.property(
                     "the alive decide at most k values",
-                    g -> atMostK(g, p -> g.alive(p) && p.decided(), p -> p.decision()));
+                    g -> g.forAll(p -> g.distinct(q -> g.alive(q) ? q.output() : Optional.empty()) <= p.k));
             spec.property(
                     "the alive hold at most k values once one of them has decided",
-                    g -> g.none(p -> g.alive(p) && p.decided()) || atMostK(g, p -> g.alive(p), p -> p.est));
+                    g -> g.forAll(
+                            p -> !g.alive(p) || !p.decided() || g.distinct(q -> g.alive(q) ? q.est : null) <= p.k));
             spec.property("validity", Consensus.validity(p -> p.est));
             spec.property(
-                    "with c crashes all have decided after round min(c/k + 2, f/k + 1)",
-                    g -> g.forAll(p -> p.decided() || kPerRound(p) <= Math.min(crashed(g) + p.k, p.f)));
+                    "with c crashes, who goes on has counted min(c + k, f) at most",
+                    g -> g.forAll(p -> p.decided() || p.needed <= Math.min(crashed(g) + p.k, p.f)));
+            spec.step(
+                    "who goes on counts k in each round",
+                    (before, after) -> after.forAll(p -> p.decided() || p.needed == before.at(p).needed + p.k));
             spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable(
                     "two values are decided",
                     g -> g.exists(p -> p.decided() && g.exists(q -> q.decided() && !p.decided(q.decision()))));
 
             spec.termination("all decide in round f/k + 1")
-                    .from("f/k rounds are over", g -> g.forAll(p -> kPerRound(p) > p.f - p.k))
+                    .from("f/k rounds are over", g -> g.forAll(p -> p.decided() || p.needed > p.f - p.k))
                     .then("all have decided", Consensus.allDecided());
-        }
-
-        /** No k + 1 of them have rising values. Unlike {@code g.distinct}, this shows the explorer that names do not matter. */
-        private boolean atMostK(
-                Global<KSetEarlyStopping<V>> g,
-                Condition<KSetEarlyStopping<V>> among,
-                Term<KSetEarlyStopping<V>, V> value) {
-            return g.none(q -> among.holds(q)
-                    && g.exists(p -> among.holds(p) && value.of(p).compareTo(value.of(q)) < 0)
-                    && (q.k == 1 || g.exists(r -> among.holds(r) && value.of(q).compareTo(value.of(r)) < 0)));
         }
 
         private int crashed(Global<KSetEarlyStopping<V>> g) {
             return g.count(p -> !g.alive(p));
         }
 
-        /** The rounds so far times k, without a product of two unknowns. */
-        private long kPerRound(KSetEarlyStopping<V> p) {
-            return p.k == 1 ? p.round() : 2L * p.round();
-        }
-
-        private boolean isSmall(Global<KSetEarlyStopping<V>> g, KSetEarlyStopping<V> p) {
-            return g.none(q -> isBelow(g, q, p) && (p.k == 1 || g.exists(r -> isBelow(g, r, q))));
-        }
-
-        private boolean isBelow(Global<KSetEarlyStopping<V>> g, KSetEarlyStopping<V> q, KSetEarlyStopping<V> p) {
-            return g.alive(q) && q.est.compareTo(p.est) < 0;
+        private int valuesBelow(Global<KSetEarlyStopping<V>> g, KSetEarlyStopping<V> p) {
+            return g.distinct(q -> g.alive(q) && q.est.compareTo(p.est) < 0 ? q.est : null);
         }
     }
 }

@@ -18,9 +18,8 @@ import java.util.List;
  * <p>Safe only while rounds are synchronous, as FloodMin, which this is for k = 1. All decide after f/k + 1 rounds, rounded
  * down, whatever happens.
  *
- * <p>The code is right for every k. The constraint allows k = 1 and k = 2, which are proved. That k + 1 values need k crashes
- * in a round maps values to processes, and the prover does that only by naming each of them. The tests explore
- * k = f = 3 among ten, the largest group that ends in a minute.
+ * <p>A proof cannot multiply k by the number of the round. So the claims count rounds by the field {@code needed}, which is
+ * never negative and grows by k in each.
  *
  * <p>Source: S. Chaudhuri, M. Herlihy, N. Lynch, M. Tuttle, "Tight bounds for k-set agreement", Journal of the ACM 47(5), 2000;
  * N. Lynch, "Distributed Algorithms", 1996, section 7.1 (FloodMin).
@@ -31,7 +30,7 @@ public final class KSetFloodMin<V extends Comparable<V>> extends DecidingProcess
     @Parameter("how many processes may crash, 0 <= f < n")
     final int f;
 
-    @Parameter("how many values may be decided, 1 <= k <= 2")
+    @Parameter("how many values may be decided, 1 <= k <= n")
     final int k;
 
     V x;
@@ -79,26 +78,25 @@ public final class KSetFloodMin<V extends Comparable<V>> extends DecidingProcess
         @Override
         public void specify(Spec<KSetFloodMin<V>> spec) {
             spec.constrain("0 <= f < n", p -> 0 <= p.f && p.f < p.n());
-            spec.constrain("1 <= k <= 2", p -> 1 <= p.k && p.k <= 2);
+            spec.constrain("1 <= k <= n", p -> 1 <= p.k && p.k <= p.n());
             spec.assume(PerRound.synchronousCrash(p -> p.f));
 
             spec.invariant("at most f have crashed", g -> g.forAll(p -> g.count(q -> !g.alive(q)) <= p.f));
             spec.invariant(
-                    "for k = 1, a crash in every round so far, or one value",
-                    g -> g.forAll(p -> p.k > 1) || g.count(p -> !g.alive(p)) >= g.round() || g.distinct(p -> p.x) <= 1);
+                    "k crashes in every round so far, or at most k values",
+                    g -> g.forAll(p -> g.count(q -> !g.alive(q)) >= p.needed || g.distinct(q -> q.x) <= p.k));
             spec.invariant(
-                    "two crashes in every round so far, or at most two values",
-                    g -> g.count(p -> !g.alive(p)) >= 2L * g.round() || g.distinct(p -> p.x) <= 2);
-            spec.invariant(
-                    "all count k in each round until it is more than f, and then have decided",
-                    g -> g.forAll(p -> {
-                        long counted = p.k == 1 ? g.round() : 2L * g.round();
-                        return counted > p.f ? p.decided(p.x) : !p.decided() && p.needed == counted;
-                    }));
+                    "all count alike until it is more than f, and then have decided",
+                    g -> g.forAll(p -> g.forAll(q -> p.needed == q.needed)
+                            && p.needed >= 0
+                            && (p.needed > p.f ? p.decided(p.x) : !p.decided())));
             spec.invariant("values are inputs", (init, now) -> now.forAll(p -> init.exists(q -> q.x.equals(p.x))));
 
             spec.property("at most k values are decided", Consensus.atMost(p -> p.k));
             spec.property("validity", Consensus.validity(p -> p.x));
+            spec.step(
+                    "who goes on counts k in each round",
+                    (before, after) -> after.forAll(p -> p.decided() || p.needed == before.at(p).needed + p.k));
             spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable("two values are decided", g -> g.distinct(p -> p.output()) > 1);
 

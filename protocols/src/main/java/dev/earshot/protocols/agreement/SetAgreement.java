@@ -17,9 +17,6 @@ import java.util.List;
  * <p>Safe under any heard-of sets. A process decides in the first round in which it hears of more than n - k processes: it
  * tolerates f &lt; k crashes.
  *
- * <p>That at most k values are decided is claimed as what it follows from: fewer than k inputs are smaller than any
- * decision, so that no decision has k others below it.
- *
  * <p>Source: S. Chaudhuri, "More choices allow more faults: set consensus problems in totally asynchronous systems",
  * Information and Computation 105(1), 1993.
  *
@@ -73,10 +70,7 @@ public final class SetAgreement<V extends Comparable<V>> extends DecidingProcess
             spec.invariant(
                     "fewer than k hold less than one decides",
                     g -> g.forAll(p -> !p.decided() || g.count(q -> q.x.compareTo(p.decision()) < 0) < p.k));
-            spec.property(
-                    "at most k values are decided, as fewer than k inputs are smaller than any of them",
-                    (init, now) ->
-                            now.forAll(p -> !p.decided() || init.count(q -> q.x.compareTo(p.decision()) < 0) < p.k));
+            spec.property("at most k values are decided", Consensus.atMost(p -> p.k));
             spec.invariant("validity", Consensus.validity(p -> p.x));
             spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable(

@@ -52,11 +52,10 @@ class KSetEarlyStoppingTest {
     /** It takes seven processes for three to crash and four to disagree. */
     @Test
     @Tag("heavy")
-    void three_values_are_sampled_as_they_are_not_proved() {
+    void three_values_are_decided_and_never_four() {
         var stated = protocol(6, 3);
         var three = stated.withClaims(spec -> {
-            spec.include(stated.spec(), name -> name.startsWith("synchronous"));
-            spec.property("at most three values", g -> decisions(g) <= 3);
+            spec.include(stated.spec(), name -> true);
             spec.reachable("three values", g -> decisions(g) == 3);
         });
 
