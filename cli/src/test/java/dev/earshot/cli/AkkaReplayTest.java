@@ -88,8 +88,7 @@ class AkkaReplayTest {
         JsonNode json = new ObjectMapper().readTree(akka.out());
         assertThat(json.at("/replay/on").textValue()).isEqualTo("akka");
         assertThat(json.at("/replay/difference").textValue())
-                .matches(
-                        "after \\d+ rounds decision of p\\d is .*\\{\"#bigint\":\"7\"}}, recorded .*\\{\"#bigint\":\"8\"}}");
+                .matches("after round \\d+ decision of p\\d is 7, recorded 8");
         assertThat(json.at("/result/same").booleanValue()).isFalse();
         assertThat(akka.exit()).isEqualTo(json.at("/exit").intValue()).isEqualTo(2);
     }

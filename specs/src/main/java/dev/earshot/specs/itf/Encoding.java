@@ -12,7 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -108,6 +110,41 @@ final class Encoding {
     /** The expression as text, the same for equal values however they were written. */
     static String canonical(Json expression) {
         return sorted(expression).compact();
+    }
+
+    /** A canonical text for people, in the style of the tables of runs. */
+    static String readable(String canonical) {
+        return readable(Json.parse("a value", canonical));
+    }
+
+    private static String readable(Json it) {
+        if (it instanceof Json.Array array) {
+            return array.items().stream().map(Encoding::readable).collect(Collectors.joining(","));
+        }
+        if (!(it instanceof Json.Record record)) {
+            return it instanceof Json.Text text ? text.value() : it.compact();
+        }
+        Map<String, Json> members = record.members();
+        if (members.keySet().equals(Set.of("tag", "value")) && members.get("tag") instanceof Json.Text tag) {
+            String value = readable(members.get("value"));
+            return switch (tag.value()) {
+                case "None" -> "-";
+                case "Some" -> value;
+                default -> tag.value() + value;
+            };
+        }
+        if (members.size() == 1 && members.keySet().iterator().next().startsWith("#")) {
+            Json content = members.values().iterator().next();
+            if (members.containsKey("#map") && content instanceof Json.Array pairs) {
+                return pairs.items().stream()
+                        .map(pair -> readable(pair).replaceFirst(",", "="))
+                        .collect(Collectors.joining(", ", "[", "]"));
+            }
+            return members.containsKey("#set") ? "{" + readable(content) + "}" : readable(content);
+        }
+        return members.entrySet().stream()
+                .map(member -> member.getKey() + "=" + readable(member.getValue()))
+                .collect(Collectors.joining(", ", "[", "]"));
     }
 
     private static Json sorted(Json it) {

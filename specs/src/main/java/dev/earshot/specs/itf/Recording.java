@@ -6,6 +6,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * A run read from a file: the schedule to execute, and the recorded outcome.
@@ -46,8 +47,11 @@ public record Recording(
                     String now = Encoding.canonical(
                             Encoding.of(executed.states().get(i).get(p).get(field)));
                     if (!recorded.equals(now)) {
-                        return Optional.of("after " + i + " rounds " + fields.get(field) + " of " + Pid.of(p) + " is "
-                                + now + ", recorded " + recorded);
+                        boolean lookAlike = Encoding.readable(now).equals(Encoding.readable(recorded));
+                        UnaryOperator<String> shown = lookAlike ? UnaryOperator.identity() : Encoding::readable;
+                        return Optional.of((i == 0 ? "initially " : "after round " + i + " ") + fields.get(field)
+                                + " of " + Pid.of(p) + " is " + shown.apply(now) + ", recorded "
+                                + shown.apply(recorded));
                     }
                 }
             }

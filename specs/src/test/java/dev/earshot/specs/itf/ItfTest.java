@@ -322,7 +322,7 @@ class ItfTest {
         String text = ItfWriter.write(tossing, trace);
 
         assertThat(difference(text.replaceFirst("\\[\"p1\",false\\]", "[\"p1\",true]")))
-                .hasValue("after 0 rounds x of p1 is false, recorded true");
+                .hasValue("initially x of p1 is false, recorded true");
         assertThat(difference(text.replace("\"votes\"", "\"v\"").replace("\"vote\"", "\"v\"")))
                 .hasValue("the state fields are [x, vote, decided, decision], recorded [x, v, decided, decision]");
         assertThat(difference(text.replace("\"coins\": [", "\"violation\": {\"claim\": \"agreement\"}, \"coins\": [")))
