@@ -115,7 +115,7 @@ final class TextReport {
                     claim.name(),
                     claim.where().toString(),
                     claim.holdsIf().isEmpty() ? "" : "if " + claim.holdsIf());
-            claim.obligations().forEach(obligation -> row(obligations, obligation));
+            claim.obligations().forEach(obligation -> row(obligations, claim, obligation));
         }
         Iterator<String> claimLines = claims.lines().iterator();
         Iterator<String> obligationLines = obligations.lines().iterator();
@@ -127,20 +127,28 @@ final class TextReport {
         return lines;
     }
 
-    private static void row(Columns columns, ObligationReport obligation) {
+    private static void row(Columns columns, ClaimReport claim, ObligationReport obligation) {
         columns.row(
                 obligation.verdict().strength(),
                 obligation.name(),
                 obligation.where().toString(),
                 effort(obligation.effort()),
                 Columns.time(obligation.time()),
-                obligation.cached() ? "cached" : "");
+                remark(claim, obligation));
+    }
+
+    /** Why an obligation is open is told here if the run that breaks its claim takes that place below. */
+    private static String remark(ClaimReport claim, ObligationReport obligation) {
+        if (claim.verdict() instanceof Verdict.Refuted && obligation.verdict() instanceof Verdict.Unknown unknown) {
+            return unknown.why();
+        }
+        return obligation.cached() ? "cached" : "";
     }
 
     /** The obligations of a claim, one in each line. */
     static String obligations(ClaimReport claim) {
         Columns columns = new Columns(3, 4);
-        claim.obligations().forEach(obligation -> row(columns, obligation));
+        claim.obligations().forEach(obligation -> row(columns, claim, obligation));
         return String.join("\n", columns.lines());
     }
 
