@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * <p>Safe, and all decide after f + 1 rounds, under two predicates. In each round more than (n + f)/2 processes are heard of by all,
  * unaltered. At least n - f are so in all rounds. With n &gt; 3f the second implies the first. Among five, two may be faulty, if
  * never in the same round. The command line takes f = 1; for two liars try
- * {@code ./earshot sample EIGByz --n 7 -P f=2 --rounds 200}.
+ * {@code ./earshot sample EIGByz --n 7 -P f=2 --rounds 200}. For n = 5, f = 2 and two values, a test gives all runs to a solver, which
+ * finds none against agreement or unanimity. Its formulas are written by hand, and compared with this code on random runs.
  *
  * <p>Source: A. Bar-Noy, D. Dolev, C. Dwork, H. R. Strong, "Shifting gears", PODC 1987; N. Lynch, "Distributed Algorithms", 1996,
  * section 6.3.2. The predicates are those of H. Debrat, S. Merz, "Verifying fault-tolerant distributed algorithms in the Heard-Of
