@@ -84,7 +84,7 @@ final class Known {
             return Use.NUMBER_OF_PROCESS;
         }
         if (owner.getSimpleName().equals("Global") && name.equals("distinct")
-                || owner == Consensus.class && name.equals("atMost")) {
+                || owner == Consensus.class && name.contains("atMost")) {
             return Use.COUNTS_VALUES;
         }
         if (owner.getSimpleName().equals("Global")) {
