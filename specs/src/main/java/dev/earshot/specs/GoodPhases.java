@@ -5,6 +5,7 @@ import dev.earshot.specs.Spec.Claim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A termination claim, stated as good phases. If successive rounds from the start of some phase satisfy the given
@@ -39,9 +40,12 @@ public final class GoodPhases<P> {
     private final StackTraceElement where;
     private final List<Link<P>> links = new ArrayList<>();
     private final List<Assumption<P>> pending = new ArrayList<>();
+    private final Consumer<String> reserve;
     private Claim.OfState<P> start;
 
-    GoodPhases(String name, StackTraceElement where) {
+    /** @param reserve refuses a name that the specification has already */
+    GoodPhases(String name, StackTraceElement where, Consumer<String> reserve) {
+        this.reserve = reserve;
         this.name = name;
         this.where = where;
     }
@@ -68,9 +72,17 @@ public final class GoodPhases<P> {
         return this;
     }
 
-    /** The claim that holds at the end of that round; the last such claim is the goal. */
+    /**
+     * The claim that holds at the end of that round; the last such claim is the goal. A name that comes again gets the
+     * number of its round, as in {@code all agree (round 2)}.
+     */
     public GoodPhases<P> then(String name, StateClaim<P> claim) {
-        links.add(new Link<>(pending, name, claim, Spec.caller()));
+        boolean isKnown = links.stream().anyMatch(link -> link.reached().equals(name))
+                || start != null && start.name().equals(name);
+        Link<P> link = new Link<>(
+                pending, isKnown ? name + " (round " + (links.size() + 1) + ")" : name, claim, Spec.caller());
+        reserve.accept(nameOf(link));
+        links.add(link);
         pending.clear();
         return this;
     }
@@ -78,6 +90,11 @@ public final class GoodPhases<P> {
     /** The name used in reports. */
     public String name() {
         return name;
+    }
+
+    /** The name of one of its links in reports; no other claim has it. */
+    public String nameOf(Link<P> link) {
+        return name + ": " + link.reached();
     }
 
     /** The line that stated it. */

@@ -169,7 +169,7 @@ public final class Spec<P> {
 
     /** Termination as good phases. */
     public GoodPhases<P> termination(String name) {
-        GoodPhases<P> phases = new GoodPhases<>(unique(name), caller());
+        GoodPhases<P> phases = new GoodPhases<>(unique(name), caller(), this::unique);
         terminations.add(phases);
         return phases;
     }
@@ -185,7 +185,11 @@ public final class Spec<P> {
         include(other.given, Assumption::name, wanted, given);
         include(other.assumptions, Assumption::name, wanted, assumptions);
         include(other.claims, Claim::name, wanted, claims);
+        int known = terminations.size();
         include(other.terminations, GoodPhases::name, wanted, terminations);
+        for (GoodPhases<P> phases : terminations.subList(known, terminations.size())) {
+            phases.links().forEach(link -> unique(phases.nameOf(link)));
+        }
         other.enforced().filter(it -> wanted.test(it.name())).ifPresent(it -> {
             enforce(it.name(), it.claim());
             enforced = it;

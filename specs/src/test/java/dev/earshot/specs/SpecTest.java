@@ -70,6 +70,15 @@ class SpecTest {
     }
 
     @Test
+    void the_name_of_a_link_in_reports_is_used_once_too() {
+        spec.property("ends: early", g -> true);
+        GoodPhases<?> phases = spec.termination("ends").then("late", g -> true);
+
+        assertThatThrownBy(() -> phases.then("early", g -> true)).hasMessageContaining("\"ends: early\" is used twice");
+        assertThatThrownBy(() -> spec.property("ends: late", g -> true)).hasMessageContaining("is used twice");
+    }
+
+    @Test
     void a_name_is_used_once() {
         spec.property("agreement", g -> true);
 

@@ -84,6 +84,22 @@ class RefutedTerminationTest {
     }
 
     @Test
+    void the_later_of_two_links_of_one_name_may_be_the_false_one() {
+        List<Verdict> verdicts = verdicts(
+                spec -> spec.termination("all agree").then("done", g -> true).then("done", EQUAL), "all agree");
+
+        assertThat(verdicts)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Verdict.Refuted.class,
+                        refuted -> assertThat(refuted.trace()
+                                        .violation()
+                                        .orElseThrow()
+                                        .claim())
+                                .isEqualTo("all agree: done (round 2)"));
+    }
+
+    @Test
     void a_true_termination_that_lacks_an_invariant_is_not_refuted() {
         assertThat(verdicts(
                         spec -> spec.termination("all agree")

@@ -60,7 +60,7 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
                 if (!assumed(link.conditions(), run)) {
                     continue;
                 }
-                Optional<Violation> violation = check(it.phases().name() + ": " + link.reached(), link, run);
+                Optional<Violation> violation = check(it.phases().nameOf(link), link, run);
                 if (violation.isPresent()) {
                     return violation;
                 }

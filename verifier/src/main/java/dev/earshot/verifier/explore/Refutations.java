@@ -100,25 +100,12 @@ final class Refutations<P extends RoundProcess<?, ?>> {
                             r -> r < first ? setup.assumptions() : search.conditions(phases, r - first),
                             search.against(found, start));
             if (schedule.isPresent()) {
-                return shown(found.name(), firstOfItsName(found, schedule.get(), rounds), schedule);
+                return shown(found.name(), rounds, schedule);
             }
         }
         done.plan().refuseDoubtful("claim \"" + found.name() + "\" was found false, and was not in the same run again");
         throw new AssertionError(
                 "\"" + found.name() + "\" was found false, but no run of up to " + most + " rounds before shows it");
-    }
-
-    /** After how many rounds the run shows the claim. Runs know links by name, so an earlier one may come first. */
-    private int firstOfItsName(GoodPhaseSearch.Found<P> found, Schedule schedule, int rounds) {
-        List<GoodPhases.Link<P>> links = found.phases().links();
-        String name = links.get(found.link()).reached();
-        if (links.stream().filter(link -> link.reached().equals(name)).count() == 1) {
-            return rounds;
-        }
-        return Trace.execute(setup.protocol(), schedule, found.name())
-                .violation()
-                .map(Violation::round)
-                .orElse(rounds);
     }
 
     private Counterexample shown(String claim, int rounds, Optional<Schedule> schedule) {

@@ -38,7 +38,7 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
      */
     public record Found<P>(GoodPhases<P> phases, int link, boolean holds, boolean met) {
         public String name() {
-            return phases.name() + ": " + phases.links().get(link).reached();
+            return phases.nameOf(phases.links().get(link));
         }
     }
 
