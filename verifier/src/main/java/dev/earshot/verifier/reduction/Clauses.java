@@ -158,5 +158,8 @@ public final class Clauses {
             patterns.addAll(Triggers.ofProxy(variables, plain));
         }
         clauses.add(new Clause(origin, variables, plain, patterns));
+        for (Term fact : Sets.ofSums(matrix, plain.free())) {
+            clauses.add(new Clause("sum of counts", variables, sets.withoutCounts(fact), patterns));
+        }
     }
 }

@@ -69,6 +69,44 @@ final class Sets {
     }
 
     /**
+     * What is true of the counts that the matrix adds up: two sets have as many members as their union and their
+     * intersection. So a sum is compared with other sets as one set is.
+     *
+     * @param variables those that the facts may speak of
+     */
+    static List<Term> ofSums(Term matrix, Set<Var> variables) {
+        Set<Term> facts = new LinkedHashSet<>();
+        Rewriting.visit(matrix, part -> {
+            if (part instanceof Apply sum && sum.is(Operator.ADD) && variables.containsAll(sum.free())) {
+                facts.addAll(ofSum(sum));
+            }
+        });
+        return List.copyOf(facts);
+    }
+
+    private static List<Term> ofSum(Apply sum) {
+        List<Term> facts = new ArrayList<>();
+        Var q = Var.fresh("q", Sort.PID);
+        Term union = null;
+        for (Term summand : sum.arguments()) {
+            Term factor =
+                    summand instanceof Apply multiple && multiple.is(Operator.MUL) ? multiple.argument(1) : summand;
+            if (factor instanceof Bind count) {
+                Term member = Rewriting.instantiate(count, List.of(q));
+                if (union != null) {
+                    facts.add(Terms.eq(
+                            Terms.add(Terms.count(q, union), count),
+                            Terms.add(
+                                    Terms.count(q, Terms.or(union, member)),
+                                    Terms.count(q, Terms.and(union, member)))));
+                }
+                union = union == null ? member : Terms.or(union, member);
+            }
+        }
+        return facts;
+    }
+
+    /**
      * The processes for which a clause speaks of sets of their own. Sets are compared by processes that tell them
      * apart; if these had sets again, there would be no end.
      */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The axioms of sets against their meaning: random concrete sets, sizes by counting, witnesses by search. */
@@ -159,6 +161,27 @@ class SetAxiomsTest {
             }
         }
         assertThat(definitions.size()).isGreaterThan(2 * members.size());
+    }
+
+    @Test
+    void what_is_said_of_sums_of_counts_holds_and_not_if_the_sets_are_taken_to_be_apart() {
+        Term sum = Terms.add(counts().subList(0, 4).toArray(Term[]::new));
+        List<Term> facts = Sets.ofSums(Terms.le(sum, Terms.n()), sum.free());
+        Term all = Terms.forAll(List.copyOf(sum.free()), Terms.and(facts));
+        Term apart = Rewriting.rewrite(
+                all, part -> part instanceof Bind count && isIntersection(count, sum) ? Terms.integer(0) : part);
+
+        assertThat(facts).hasSize(3);
+        assertThat(LongStream.range(0, 60).mapToObj(SetAxiomsTest::state))
+                .allMatch(state -> Evaluator.holds(all, state))
+                .anyMatch(state -> !Evaluator.holds(apart, state));
+    }
+
+    private static boolean isIntersection(Bind count, Term sum) {
+        return count.is(Binder.COUNT)
+                && count.body() instanceof Apply body
+                && body.is(Operator.AND)
+                && !((Apply) sum).arguments().contains(count);
     }
 
     /** What is said of members where a size is compared with a small number, with other numbers in it if asked for. */
