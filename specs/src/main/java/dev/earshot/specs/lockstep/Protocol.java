@@ -403,11 +403,15 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     /**
      * Refuses inputs of p0, p1, … that the claims do not cover.
      *
-     * @throws IllegalArgumentException if one is null or names a process outside the group, or the resulting initial
+     * @throws IllegalArgumentException if one is or holds null, or names a process outside the group, or the resulting initial
      *     state violates a {@code given} condition
      */
     public void requireGiven(List<?> inputs) {
         for (int p = 0; p < inputs.size(); p++) {
+            if (Content.holdsNull(inputs.get(p))) {
+                throw new IllegalArgumentException("the input of " + Pid.of(p) + ", " + StateFields.show(inputs.get(p))
+                        + ", holds null; nothing is claimed of such runs, so use an Optional");
+            }
             boolean missing = inputs.get(p) == null && this.inputs.type() != Void.class;
             if (missing || Content.namesBeyond(inputs.get(p), inputs.size())) {
                 throw new IllegalArgumentException("the input of " + Pid.of(p) + ", " + StateFields.show(inputs.get(p))

@@ -118,7 +118,7 @@ final class Layouts {
         }
     }
 
-    /** The input, which is not null; absent if it is {@code Void}. */
+    /** The input, which neither is nor holds null; absent if it is {@code Void}. */
     Optional<Layout> ofInput() {
         Type type = resolved(RoundProcess.class.getTypeParameters()[0], bound);
         return type == Void.class ? Optional.empty() : Optional.of(of("input", type, true, bound, Owner.INPUT));
@@ -235,8 +235,10 @@ final class Layouts {
             List<Layout> components = new ArrayList<>();
             for (RecordComponent component : type.getRecordComponents()) {
                 String part = unused(name + "." + component.getName());
-                boolean set =
-                        component.getType().isPrimitive() || owner == Owner.MESSAGE || owner == Owner.MESSAGE_ENTRY;
+                boolean set = component.getType().isPrimitive()
+                        || owner == Owner.INPUT
+                        || owner == Owner.MESSAGE
+                        || owner == Owner.MESSAGE_ENTRY;
                 components.add(of(part, component.getGenericType(), set, bindings, owner));
             }
             return new Layout.Product(type, components);

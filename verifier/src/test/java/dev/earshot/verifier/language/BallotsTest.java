@@ -1,0 +1,90 @@
+package dev.earshot.verifier.language;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Global;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Inputs that are records, and counts that are added up. */
+class BallotsTest {
+    enum Vote {
+        YES,
+        NO,
+        BLANK
+    }
+
+    record Ballot(Vote vote, PidSet friends) {}
+
+    /** Decides its vote once it hears of its friends. */
+    static final class Voter extends DecidingProcess<Ballot, Vote> {
+        Vote vote;
+        PidSet friends;
+
+        @Override
+        protected void init(Ballot input) {
+            vote = input.vote();
+            friends = input.friends();
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Tell());
+        }
+
+        final class Tell extends Round<Vote> {
+            @Override
+            public void send(Outbox<Vote> out) {
+                out.broadcast(vote);
+            }
+
+            @Override
+            public void update(Mailbox<Vote> in) {
+                if (friends.isSubsetOf(in.senders())) {
+                    decide(vote);
+                }
+            }
+        }
+    }
+
+    private static int tally(Global<Voter> g, Vote vote) {
+        return g.count(p -> p.vote == vote);
+    }
+
+    private static List<String> verdicts(Specification<Voter> claims) {
+        return new Verifier(Options.usual().validating(50), Progress.none(), Reader.create())
+                .verify(Protocol.of(Voter::new, claims)).claims().stream()
+                        .map(claim -> claim.verdict().strength() + " " + claim.name())
+                        .toList();
+    }
+
+    @Test
+    void an_input_holds_no_null_in_proofs_and_is_refused_with_one_in_runs() {
+        assertThat(verdicts(spec -> spec.invariant("own", g -> g.forAll(p -> !p.decided() || p.decided(p.vote)))))
+                .contains("PROVED for all n every operation is defined");
+        assertThatThrownBy(() -> Protocol.of(Voter::new, spec -> {}).requireGiven(List.of(new Ballot(Vote.NO, null))))
+                .hasMessage("the input of p0, Ballot[vote=NO, friends=null], holds null; nothing is claimed of such"
+                        + " runs, so use an Optional");
+    }
+
+    @Test
+    void the_counts_of_all_constants_add_up_to_n() {
+        assertThat(verdicts(spec -> {
+                    spec.property("three", g -> tally(g, Vote.YES) + tally(g, Vote.NO) + tally(g, Vote.BLANK) == g.n());
+                    spec.property("two", g -> tally(g, Vote.YES) + tally(g, Vote.NO) == g.n());
+                }))
+                .contains("PROVED for all n three", "REFUTED n=1 two");
+    }
+}
