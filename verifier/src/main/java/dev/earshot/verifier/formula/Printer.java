@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -135,7 +136,8 @@ public final class Printer {
             names.put(variable, bound.get(bound.size() - 1));
         }
         Map<Term, String> outer = new HashMap<>(lets);
-        String body = scope(bind.body());
+        Optional<String> values = bind.is(Binder.COUNT) ? values(bind.body()) : Optional.empty();
+        String body = values.orElseGet(() -> scope(bind.body()));
         lets.keySet().retainAll(outer.keySet());
         bind.variables().forEach(names::remove); // none of them had a name before: nothing is bound twice on a way down
         taken.removeAll(bound);
@@ -143,8 +145,38 @@ public final class Printer {
         return switch (bind.binder()) {
             case FOR_ALL -> new Text("forall " + variables + ". " + body, IFF);
             case EXISTS -> new Text("exists " + variables + ". " + body, IFF);
-            case COUNT -> new Text("|{" + variables + " : " + body + "}|", ATOM);
+            case COUNT ->
+                new Text(
+                        values.isPresent()
+                                ? "distinct{" + variables + " : " + body + "}"
+                                : "|{" + variables + " : " + body + "}|",
+                        ATOM);
         };
+    }
+
+    /** Of a count of the first holders of values, who holds one and then the value, as in {@code up(p) : x(p)}. */
+    private Optional<String> values(Term body) {
+        List<Term> holds = new ArrayList<>(conjuncts(body));
+        if (!(holds.remove(holds.size() - 1) instanceof Apply not)
+                || !not.is(Operator.NOT)
+                || !(not.argument(0) instanceof Bind earlier)) {
+            return Optional.empty();
+        }
+        List<Term> parts = conjuncts(earlier.body());
+        if (parts.size() != holds.size() + 2
+                || !Rewriting.functions(parts.get(0)).equals(Set.of(Function.NUMBER))
+                || !(parts.get(parts.size() - 1) instanceof Apply same)
+                || !same.is(Operator.EQ)) {
+            return Optional.empty();
+        }
+        return same.arguments().stream()
+                .filter(side -> !side.free().contains(earlier.variable()))
+                .findFirst()
+                .map(value -> (holds.isEmpty() ? "" : scope(Terms.and(holds)) + " : ") + scope(value));
+    }
+
+    private static List<Term> conjuncts(Term formula) {
+        return formula instanceof Apply all && all.is(Operator.AND) ? all.arguments() : List.of(formula);
     }
 
     private Text application(Apply apply) {
