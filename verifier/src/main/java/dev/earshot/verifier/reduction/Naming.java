@@ -142,12 +142,23 @@ final class Naming {
     /** Makes terms that differ in their bound variables only into one: each binder takes the variables of its depth. */
     static final class Alpha {
         private final Map<Sort, List<Var>> variables = new HashMap<>();
+        private final Map<List<Object>, Term> done = new HashMap<>();
 
         Term canonical(Term term) {
             return canonical(term, 0);
         }
 
         private Term canonical(Term term, int depth) {
+            List<Object> key = List.of(term, depth);
+            Term known = done.get(key);
+            if (known == null) {
+                known = renamed(term, depth);
+                done.put(key, known);
+            }
+            return known;
+        }
+
+        private Term renamed(Term term, int depth) {
             if (term instanceof Apply apply) {
                 List<Term> arguments = new ArrayList<>();
                 apply.arguments().forEach(argument -> arguments.add(canonical(argument, depth)));

@@ -14,6 +14,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.distinct.Lemmas;
 import dev.earshot.verifier.reduction.distinct.ValueCounts;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,8 @@ import java.util.Optional;
 public final class Splitting {
     /** How many disjunctions in a row are split into cases. */
     private static final int DEPTH = 3;
+
+    private static final String DISTINCT = "meaning of distinct";
 
     private final String name;
     private final ValueCounts valueCounts;
@@ -202,15 +205,18 @@ public final class Splitting {
     /** One leaf, or one for each portion of lemmas on numbers of values. */
     private Task solved(ProofContext now, Labelled goal) {
         Leaf leaf = leaf(now, goal);
-        List<Choice.Alternative> alternatives = valueCounts.ways(leaf.sequent(), now.about()).stream()
-                .map(way -> new Choice.Alternative(way.name(), () -> {
-                    Term lemmas = NormalForm.of(way.lemmas());
-                    return List.of(leaf(assume(now.trying(way.name()), "meaning of distinct", lemmas), goal));
-                }))
+        Optional<Lemmas> lemmas = valueCounts.lemmas(leaf.sequent(), now.about());
+        if (lemmas.isEmpty()) {
+            return leaf;
+        }
+        ProofContext usual = assume(now, DISTINCT, NormalForm.of(lemmas.get().usual()));
+        List<Choice.Alternative> alternatives = lemmas.get().ways().stream()
+                .map(way -> new Choice.Alternative(
+                        way.name(),
+                        () -> List.of(
+                                leaf(assume(usual.trying(way.name()), DISTINCT, NormalForm.of(way.lemmas())), goal))))
                 .toList();
-        return alternatives.isEmpty()
-                ? leaf
-                : new Choice(now.path(), goal.formula().toString(), alternatives, !valueCounts.areInGoal());
+        return new Choice(now.path(), goal.formula().toString(), alternatives, !valueCounts.areInGoal());
     }
 
     private Leaf leaf(ProofContext now, Labelled goal) {

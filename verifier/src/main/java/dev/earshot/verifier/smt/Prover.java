@@ -473,12 +473,13 @@ public final class Prover {
             String nearestReason = "";
             int furthest = -1;
             List<Choice.Alternative> open = choice.alternatives();
+            List<Structure> seen = new ArrayList<>();
             for (long budget = Math.max(1, full / GLANCE); !open.isEmpty(); budget = full) {
                 List<Choice.Alternative> exhausted = new ArrayList<>();
                 for (Choice.Alternative alternative : open) {
                     boolean isLastResort = alternative == open.get(open.size() - 1);
                     boolean isTested = nearest != null || !choice.isFirstLikely() && !isLastResort;
-                    if (isTested && budget < full && isRefuted(alternative)) {
+                    if (isTested && budget < full && isRefuted(alternative, seen)) {
                         continue;
                     }
                     int before = leaves;
@@ -512,25 +513,36 @@ public final class Prover {
             return false;
         }
 
-        /** Whether a small group shows that what has to be proved for the alternative is false. */
-        private boolean isRefuted(Choice.Alternative alternative) {
+        /**
+         * Whether a small group shows that what has to be proved for the alternative is false.
+         *
+         * @param seen the counterexamples to other alternatives; most refute this one too
+         */
+        private boolean isRefuted(Choice.Alternative alternative, List<Structure> seen) {
             for (Task task : alternative.tasks().get()) {
                 if (task instanceof Leaf leaf
                         && tested.computeIfAbsent(
                                 ByteBuffer.wrap(new Fingerprint().of(leaf.sequent())),
-                                key -> isRefuted(leaf, alternative))) {
+                                key -> isRefuted(leaf.sequent(), seen))) {
                     return true;
                 }
             }
             return false;
         }
 
-        private boolean isRefuted(Leaf leaf, Choice.Alternative alternative) {
+        private boolean isRefuted(Sequent leaf, List<Structure> seen) {
+            List<Term> counterexample =
+                    new ArrayList<>(List.of(Terms.not(leaf.goal().formula())));
+            leaf.hypotheses().forEach(each -> counterexample.add(0, each.formula()));
+            if (seen.stream()
+                    .anyMatch(structure -> counterexample.stream().allMatch(each -> isSeen(each, structure)))) {
+                return true;
+            }
             for (int n = SMALL; n > 1; n--) {
-                SearchResult search =
-                        finite.refute(leaf.sequent(), n, settings.finite().perCheck() / GLANCE);
+                SearchResult search = finite.refute(leaf, n, settings.finite().perCheck() / GLANCE);
                 effort += search.effort();
-                if (search instanceof SearchResult.Found) {
+                if (search instanceof SearchResult.Found found) {
+                    seen.add(found.structure());
                     return true;
                 }
             }

@@ -205,11 +205,11 @@ class PartsTest {
                 new Misread("maxBy", List.of(IntTerm.class, Term.class), real -> other("maxBy", IntTerm.class)),
                 new Misread(Global.class, "distinct", List.of(Term.class), real -> call -> {
                     Val.Distinct right = (Val.Distinct) real.of(call);
-                    return new Val.Distinct(right.count(), right.atMost().subList(1, 4), right.isSingle());
+                    return new Val.Distinct(right.count(), right.atMost().subList(1, 4), right.hasLemmas());
                 }),
                 new Misread(Global.class, "distinct", List.of(Term.class), real -> call -> {
                     Val.Distinct right = (Val.Distinct) real.of(call);
-                    return new Val.Distinct(Terms.n(), right.atMost(), right.isSingle());
+                    return new Val.Distinct(Terms.n(), right.atMost(), right.hasLemmas());
                 }));
     }
 

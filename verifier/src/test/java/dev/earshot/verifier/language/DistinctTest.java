@@ -11,6 +11,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
+import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
@@ -21,6 +22,7 @@ import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.independence.CodeFacts;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How many values are decided. */
@@ -161,12 +163,16 @@ class DistinctTest {
 
     @Test
     void values_with_the_usual_equality_are_not_counted_again_under_other_names() {
-        assertThat(namesProcesses(Protocol.of(() -> new Few(2)))).isFalse();
-        assertThat(namesProcesses(Protocol.of(Vague::new, spec -> {}))).isTrue();
+        List<StateClaim<Deciding>> claims =
+                List.of(g -> g.distinct(p -> p.x) <= 2, Consensus.atMost(2), Consensus.atMost(p -> p.n()));
+        for (StateClaim<Deciding> claim : claims) {
+            assertThat(namesProcesses(Protocol.of(() -> new Few(2)), claim)).isFalse();
+            assertThat(namesProcesses(Protocol.of(Vague::new, spec -> {}), claim))
+                    .isTrue();
+        }
     }
 
-    private static boolean namesProcesses(Protocol<?> protocol) {
-        StateClaim<Deciding> counts = g -> g.distinct(p -> p.x) <= 2;
+    private static boolean namesProcesses(Protocol<?> protocol, StateClaim<Deciding> counts) {
         return CodeFacts.of(protocol, List.of(counts), List.of()).namesProcesses();
     }
 
@@ -218,6 +224,86 @@ class DistinctTest {
     @Test
     void values_are_bounded_by_the_processes_that_one_has_not_heard_of_for_every_k() {
         assertThat(verdicts(Protocol.of(() -> new Greatest(2)))).contains("PROVED for all n with: k is positive k");
+    }
+
+    @Test
+    void values_that_are_the_same_at_all_or_are_computed_are_counted_too() {
+        Protocol<Few> protocol = Protocol.of(() -> new Few(1), spec -> {
+            spec.property("constant", g -> g.distinct(p -> 7) <= 5);
+            spec.property("remainder", g -> g.distinct(p -> p.x % 2) <= 5);
+        });
+
+        assertThat(verdicts(protocol)).contains("PROVED for all n constant", "PROVED for all n remainder");
+    }
+
+    @Test
+    void a_number_of_values_is_shown_as_one() {
+        Protocol<Few> protocol = Protocol.of(
+                () -> new Few(1), spec -> spec.property("few", g -> g.distinct(p -> p.x > 0 ? p.x : null) < g.n()));
+
+        assertThat(Reader.create()
+                        .read(protocol)
+                        .orElseThrow()
+                        .claims()
+                        .get(0)
+                        .at()
+                        .get(0)
+                        .formula())
+                .hasToString("distinct{p : 0 < x(p) : x(p)} < n");
+    }
+
+    /** Two rounds of which one has fewer than k crashes. No claim counts those that have crashed after the second. */
+    static final class Twice extends DecidingProcess<Integer, Integer> {
+        @Parameter("how many values are allowed")
+        final int k;
+
+        int x;
+
+        Twice(int k) {
+            this.k = k;
+        }
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Hear());
+        }
+
+        final class Hear extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(x);
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {
+                x = in.isEmpty() ? x : in.max();
+            }
+        }
+
+        static final class Claims implements Specification<Twice> {
+            @Override
+            public void specify(Spec<Twice> spec) {
+                spec.constrain("k", p -> p.k >= 1 && 2 * p.k <= p.n());
+                spec.assume(PerRound.synchronousCrash(p -> 2 * p.k - 1));
+                spec.invariant("bound", g -> g.forAll(p -> g.count(q -> !g.alive(q)) < 2 * p.k));
+                spec.invariant(
+                        "first",
+                        g -> g.round() == 0
+                                || g.forAll(p -> g.count(q -> !g.alive(q)) >= p.k || g.distinct(q -> q.x) <= p.k));
+                spec.invariant("second", g -> g.round() < 2 || g.forAll(p -> g.distinct(q -> q.x) <= p.k));
+            }
+        }
+    }
+
+    @Test
+    @Tag("heavy")
+    void values_are_bounded_by_the_processes_outside_two_sets() {
+        assertThat(verdicts(Protocol.of(() -> new Twice(1)))).contains("PROVED for all n with: k second");
     }
 
     private static List<String> verdicts(Protocol<?> protocol) {

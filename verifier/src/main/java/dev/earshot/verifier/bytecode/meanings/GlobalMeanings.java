@@ -10,8 +10,10 @@ import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
+import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -21,6 +23,7 @@ import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Global states. */
 final class GlobalMeanings {
@@ -99,11 +102,24 @@ final class GlobalMeanings {
         Term before = Terms.lt(Terms.apply(Function.NUMBER, q), Terms.apply(Function.NUMBER, p));
         Term known = Terms.exists(q, Terms.and(before, values.at(q), values.same(p, q)));
         List<Term> atMost = new ArrayList<>();
-        boolean isSingle = content instanceof Datum.Atom;
         for (int k = 0; k <= FEW; k++) {
             atMost.add(values.atMost(k, List.of()));
         }
-        return new Val.Distinct(Terms.count(p, Terms.and(present, Terms.not(known))), atMost, isSingle);
+        return new Val.Distinct(
+                Terms.count(p, Terms.and(present, Terms.not(known))), atMost, hasLemmas(present, content));
+    }
+
+    /** Whether the reduction finds the value again in the count. Comparisons of sums and quotients are rewritten. */
+    private static boolean hasLemmas(Term present, Datum content) {
+        return content instanceof Datum.Atom atom
+                && !uses(present, Operator.DIV)
+                && Stream.of(Operator.DIV, Operator.ADD, Operator.MUL).noneMatch(each -> uses(atom.term(), each));
+    }
+
+    private static boolean uses(Term term, Operator operator) {
+        boolean[] found = {false};
+        Rewriting.visit(term, part -> found[0] |= part instanceof Apply apply && apply.is(operator));
+        return found[0];
     }
 
     /** The values that a term has at the processes, if it has one there. */

@@ -32,9 +32,9 @@ public sealed interface Val {
      *
      * @param count the number
      * @param atMost by k, that there are at most k, said without counting; for the least k only
-     * @param isSingle whether a value is one term; only of those can a proof use the number
+     * @param hasLemmas whether a proof can use the number
      */
-    record Distinct(Term count, List<Term> atMost, boolean isSingle) implements Val {
+    record Distinct(Term count, List<Term> atMost, boolean hasLemmas) implements Val {
         /** Copies the list. */
         public Distinct {
             atMost = List.copyOf(atMost);
@@ -42,7 +42,7 @@ public sealed interface Val {
 
         /** When there are at most k. A small constant needs no counting. */
         Term atMost(Term k) {
-            if (isSingle && !(k instanceof Literal few && few.value() < atMost.size() - 1)) {
+            if (hasLemmas && !(k instanceof Literal few && few.value() < atMost.size())) {
                 return Terms.le(count, k);
             }
             Term least = Terms.integer(0);

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Some processes, each with a value.
@@ -75,12 +76,14 @@ record Holders(Var process, Term holds, Term value) {
         return Optional.empty();
     }
 
+    /** No equation is left of a value that all have in common. */
     private static List<Holders> candidates(Var p, Term holds, Bind earlier) {
-        return conjuncts(earlier.body()).stream()
+        Stream<Term> sides = conjuncts(earlier.body()).stream()
                 .filter(part -> part instanceof Apply equation && equation.is(Operator.EQ))
                 .flatMap(equation -> ((Apply) equation).arguments().stream())
-                .filter(side -> !side.free().contains(earlier.variable()))
-                .map(side -> new Holders(p, holds, side))
+                .filter(side -> !side.free().contains(earlier.variable()));
+        return Stream.concat(sides, Stream.of(Literal.TRUE))
+                .map(value -> new Holders(p, holds, value))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
@@ -11,9 +12,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
-import dev.earshot.verifier.reduction.distinct.ValueCounts.Way;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,7 +25,15 @@ import java.util.function.UnaryOperator;
  * Chooses which of the formulas of {@link Values} a proof gets. Each has witnesses, which set off instances of
  * everything else; so they come in small portions, and one portion must be enough.
  */
-final class Lemmas {
+public final class Lemmas {
+    /**
+     * One way to bound the numbers of a goal.
+     *
+     * @param name for people
+     * @param lemmas true in every finite group
+     */
+    public record Way(String name, Term lemmas) {}
+
     /** Up to which number values are told apart one by one. */
     private static final int FEW = 3;
 
@@ -87,31 +94,25 @@ final class Lemmas {
     }
 
     /** The most promising first. */
-    List<Way> ways() {
-        if (all.isEmpty()) {
-            return List.of();
-        }
-        Term usual = usual();
-        List<Way> further = new ArrayList<>();
+    public List<Way> ways() {
+        List<Way> ways = new ArrayList<>(List.of(new Way("comparing sets of values", Literal.TRUE)));
         for (Values values : wanted) {
             for (int k = 0; k <= 1; k++) {
                 for (Function field : fields(values)) {
-                    further.addAll(bySenders(values, field, k));
+                    ways.addAll(bySenders(values, field, k));
                 }
             }
             if (values.sort() == Sort.INT || values.sort() instanceof Sort.Values) {
-                further.add(byExtreme(values, true));
-                further.add(byExtreme(values, false));
+                ways.add(byExtreme(values, true));
+                ways.add(byExtreme(values, false));
             }
         }
-        further.add(new Way("naming up to " + (FEW + 1) + " values", naming()));
-        List<Way> ways = new ArrayList<>(List.of(new Way("comparing sets of values", usual)));
-        further.forEach(way -> ways.add(new Way(way.name(), Terms.and(usual, way.lemmas()))));
+        ways.add(new Way("naming up to " + (FEW + 1) + " values", naming()));
         return ways;
     }
 
-    /** Bounds, and that fewer values make a smaller number. */
-    private Term usual() {
+    /** What every way gets: bounds, and that fewer values make a smaller number. */
+    public Term usual() {
         List<Term> lemmas = new ArrayList<>();
         for (Values values : all) {
             lemmas.add(closed(values.bounded()));
@@ -163,13 +164,7 @@ final class Lemmas {
         List<Term> lemmas = new ArrayList<>();
         for (int k = 0; k <= FEW; k++) {
             for (Values values : all) {
-                lemmas.add(closed(values.counted(k)));
-                if (values.size().free().isEmpty() && wanted.stream().noneMatch(each -> each.size() == values.size())) {
-                    lemmas.add(values.named(k));
-                }
-            }
-            for (Values values : wanted) {
-                lemmas.add(values.named(k));
+                lemmas.add(closed(Terms.and(values.counted(k), values.named(k))));
             }
         }
         return Terms.and(lemmas);
@@ -177,20 +172,26 @@ final class Lemmas {
 
     /** All values, or all but one, are those of a field at the processes that one set has more than another. */
     private List<Way> bySenders(Values values, Function field, int k) {
-        List<Term> sets = sets(processes);
+        List<Counted> sets = sets();
         List<Way> ways = new ArrayList<>();
-        for (Term larger : with(sets, Terms.n())) {
-            for (Term smaller : with(sets, Terms.integer(0))) {
-                if (larger != smaller && (larger instanceof Bind || smaller instanceof Bind)) {
-                    UnaryOperator<Term> value = q -> Terms.apply(field, q);
-                    ways.add(new Way(
-                            "bounding values of " + field.name() + " by "
-                                    + Terms.add(Terms.sub(larger, smaller), Terms.integer(k)),
-                            values.among(larger, smaller, value, k)));
+        for (int i = 0; i < sets.size(); i++) {
+            for (int j = 0; j < sets.size(); j++) {
+                if (i != j && sets.get(i) != Counted.NOBODY) {
+                    ways.add(bySenders(values, field, sets.get(i), sets.get(j), k));
+                }
+                if (i < j) {
+                    ways.add(bySenders(values, field, sets.get(i).rest(), sets.get(j), k));
                 }
             }
         }
         return ways;
+    }
+
+    private static Way bySenders(Values values, Function field, Counted all, Counted but, int k) {
+        Term bound = Terms.add(Terms.sub(all.size(), but.size()), Terms.integer(k));
+        return new Way(
+                "bounding values of " + field.name() + " by " + bound,
+                values.among(all, but, q -> Terms.apply(field, q), k));
     }
 
     /** All values but an extreme one are among those that are counted for its holder, or are held by such processes. */
@@ -206,11 +207,11 @@ final class Lemmas {
                             lemmas.add(values.among(others.with(at(others.size(), extreme)), 1));
                         }
                     }
-                    for (Term set : setsOf(extreme)) {
+                    for (Counted set : setsOf(extreme)) {
                         for (Function field : fields(values)) {
                             UnaryOperator<Term> value = q -> Terms.apply(field, q);
-                            lemmas.add(values.among(set, Terms.integer(0), value, 1));
-                            lemmas.add(values.among(Terms.n(), set, value, 1));
+                            lemmas.add(values.among(set, Counted.NOBODY, value, 1));
+                            lemmas.add(values.among(set.rest(), Counted.NOBODY, value, 1));
                         }
                     }
                     return Terms.and(lemmas);
@@ -223,19 +224,20 @@ final class Lemmas {
                 .toList();
     }
 
-    /** The counts without free variables, and those of these processes. */
-    private List<Term> sets(List<Term> of) {
-        List<Term> sets = new ArrayList<>();
-        counts.values().stream().filter(count -> count.free().isEmpty()).forEach(sets::add);
-        of.forEach(process -> sets.addAll(setsOf(process)));
+    /** The empty set, the counts without free variables, and those of the processes of the goal. */
+    private List<Counted> sets() {
+        List<Counted> sets = new ArrayList<>(List.of(Counted.NOBODY));
+        counts.values().stream().filter(count -> count.free().isEmpty()).forEach(count -> sets.add(Counted.of(count)));
+        processes.forEach(process -> sets.addAll(setsOf(process)));
         return sets;
     }
 
-    private List<Term> setsOf(Term process) {
+    private List<Counted> setsOf(Term process) {
         return counts.values().stream()
                 .filter(Lemmas::isOfOneProcess)
                 .map(count -> Rewriting.substitute(count, at(count, process)))
                 .filter(count -> count instanceof Bind set && set.is(Binder.COUNT))
+                .map(count -> Counted.of((Bind) count))
                 .toList();
     }
 
@@ -245,12 +247,6 @@ final class Lemmas {
 
     private static Map<Var, Term> at(Term ofOneProcess, Term process) {
         return Map.of(ofOneProcess.free().iterator().next(), process);
-    }
-
-    private static List<Term> with(Collection<Term> terms, Term more) {
-        List<Term> longer = new ArrayList<>(terms);
-        longer.add(more);
-        return longer;
     }
 
     private static Term closed(Term lemma) {

@@ -10,6 +10,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * The numbers of distinct values in one sequent. The reader writes such a number as the count of the first holders of
@@ -25,14 +27,6 @@ import java.util.function.UnaryOperator;
  * lemmas. What follows from these for any function follows for the number.
  */
 public final class ValueCounts {
-    /**
-     * One way to bound the numbers of a goal.
-     *
-     * @param name for people
-     * @param lemmas true in every finite group
-     */
-    public record Way(String name, Term lemmas) {}
-
     private final UnaryOperator<Term> canonical;
     private final UnaryOperator<Term> named;
     private final Map<Term, Term> sizes = new HashMap<>();
@@ -71,14 +65,17 @@ public final class ValueCounts {
             return part;
         }
         return sizes.computeIfAbsent(canonical.apply(part), key -> {
+            Holders holders = found.get();
+            String of = Rewriting.functions(holders.value()).stream()
+                    .map(each -> " " + each.name())
+                    .collect(Collectors.joining());
             List<Var> free = List.copyOf(part.free());
             Function function = Function.of(
-                    "distinct values " + (all.size() + 1),
+                    "distinct" + (all.size() + 1) + of,
                     free.stream().map(Var::sort).toList(),
                     Sort.INT,
                     Role.SKOLEM);
             Term size = Terms.apply(function, List.copyOf(free));
-            Holders holders = found.get();
             all.put(
                     function,
                     new Values(
@@ -95,11 +92,13 @@ public final class ValueCounts {
     }
 
     /**
-     * The ways to prove a part of the sequent; none if that has no numbers of values.
+     * The lemmas for a part of the sequent; empty if that has no numbers of values.
      *
      * @param about the constants for which the goal is to be shown
      */
-    public List<Way> ways(Sequent part, List<Term> about) {
-        return all.isEmpty() ? List.of() : new Lemmas(part, about, all, ofGoal, canonical).ways();
+    public Optional<Lemmas> lemmas(Sequent part, List<Term> about) {
+        return all.isEmpty() || Collections.disjoint(part.functions(), all.keySet())
+                ? Optional.empty()
+                : Optional.of(new Lemmas(part, about, all, ofGoal, canonical));
     }
 }

@@ -15,7 +15,6 @@ import static dev.earshot.verifier.formula.Terms.or;
 import static dev.earshot.verifier.formula.Terms.sub;
 
 import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -67,15 +66,13 @@ record Values(Term size, Holders holders) {
      * If the processes that one set has more than another hold all these values but at most k, there are at most k more
      * than such processes.
      *
-     * @param all the count of the one set
-     * @param but the count of the other
      * @param value the value of a process
      */
-    Term among(Term all, Term but, UnaryOperator<Term> value, int k) {
+    Term among(Counted all, Counted but, UnaryOperator<Term> value, int k) {
         Var q = Var.fresh("q", Sort.PID);
-        Term between = and(isMember(q, all), not(isMember(q, but)));
-        Term outside = exists(q, and(isMember(q, but), not(isMember(q, all))));
-        return or(outside, covered(new Holders(q, between, value.apply(q)), sub(all, but), k));
+        Term between = and(all.has(q), not(but.has(q)));
+        Term outside = exists(q, and(but.has(q), not(all.has(q))));
+        return or(outside, covered(new Holders(q, between, value.apply(q)), sub(all.size(), but.size()), k));
     }
 
     /** Some process holds the greatest value, or the least, if any holds one; and what is valid holds of it too. */
@@ -92,14 +89,6 @@ record Values(Term size, Holders holders) {
         Var witness = Var.fresh("sender", Sort.PID);
         Term isWitness = implies(some, Rewriting.instantiate(some, List.of(witness)));
         return exists(witness, and(isWitness, valid.apply(witness)));
-    }
-
-    /** A count is a {@link Bind}, or n, or 0. */
-    private static Term isMember(Var q, Term count) {
-        if (count == n() || count == integer(0)) {
-            return Literal.of(count == n());
-        }
-        return Rewriting.instantiate((Bind) count, List.of(q));
     }
 
     private Term covered(Holders others, Term atMost, int k) {

@@ -14,6 +14,7 @@ import static dev.earshot.verifier.formula.Terms.not;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
@@ -113,7 +114,9 @@ class ValueCountsTest {
     void every_way_has_only_true_lemmas() {
         List<Structure> groups = groups();
         Set<String> kinds = new TreeSet<>();
-        for (ValueCounts.Way way : counts.ways(sequent, List.of(SOMEONE))) {
+        Lemmas lemmas = counts.lemmas(sequent, List.of(SOMEONE)).orElseThrow();
+        assertThat(groups).allMatch(group -> Evaluator.holds(lemmas.usual(), group));
+        for (Lemmas.Way way : lemmas.ways()) {
             kinds.add(way.name().split(" ")[0]);
             assertThat(groups).as(way.name()).allMatch(group -> Evaluator.holds(way.lemmas(), group));
         }
@@ -130,8 +133,8 @@ class ValueCountsTest {
         Values less = new Values(add(size, integer(-1)), up);
         Values heard = new Values(apply(number(1), R), new Holders(P, apply(HO, R, P), apply(X, P)));
         Values heardBySomeone = heard.with(Map.of(R, SOMEONE));
-        Term all = count(Q, apply(UP, Q));
-        Term but = count(Q, apply(HO, SOMEONE, Q));
+        Counted all = Counted.of((Bind) count(Q, apply(UP, Q)));
+        Counted but = Counted.of((Bind) count(Q, apply(HO, SOMEONE, Q)));
         List<Structure> groups = groups();
 
         assertThat(List.of(
@@ -144,7 +147,7 @@ class ValueCountsTest {
                         more.among(heardBySomeone, 0),
                         more.among(heardBySomeone, 1),
                         more.among(all, but, q -> apply(X, q), 0),
-                        more.among(all, but, q -> apply(X, q), 1)))
+                        more.among(all.rest(), but, q -> apply(X, q), 1)))
                 .allSatisfy(wrong -> assertThat(groups).anyMatch(group -> !Evaluator.holds(wrong, group)));
     }
 
