@@ -8,8 +8,13 @@ import dev.earshot.verifier.formula.Terms;
  * Something that invariants compare: a field, a part of one, or a number.
  *
  * @param guard where it has a value; elsewhere its Java throws
+ * @param isCarried whether it is an integer that the code treats as a value and not as a number
  */
-record Quantity(Term term, String java, Style style, Formula guard) {
+record Quantity(Term term, String java, Style style, Formula guard, boolean isCarried) {
+    Quantity(Term term, String java, Style style, Formula guard) {
+        this(term, java, style, guard, false);
+    }
+
     /** How Java compares it. */
     enum Style {
         OPERATORS,
@@ -24,15 +29,21 @@ record Quantity(Term term, String java, Style style, Formula guard) {
     }
 
     boolean isNumber() {
+        return isInteger() && !isCarried;
+    }
+
+    private boolean isInteger() {
         return term.sort() == Sort.INT && style != Style.COMPARE_TO;
     }
 
     boolean isOrdered() {
-        return isNumber() || style == Style.COMPARE_TO;
+        return isInteger() || style == Style.COMPARE_TO;
     }
 
     boolean isLike(Quantity other) {
-        return term.sort().equals(other.term.sort()) && isNumber() == other.isNumber();
+        return term.sort().equals(other.term.sort())
+                && isNumber() == other.isNumber()
+                && isInteger() == other.isInteger();
     }
 
     /** Without the guards, like the other comparisons. */
@@ -42,7 +53,7 @@ record Quantity(Term term, String java, Style style, Formula guard) {
             return Formula.comparison(equal, java, "==", other.java);
         }
         // an Integer equals no Long
-        return isNumber()
+        return isInteger()
                 ? Formula.comparison(equal, "(long) " + java, "==", other.java)
                 : Formula.flag(equal, java + ".equals(" + other.java + ")");
     }
@@ -56,7 +67,7 @@ record Quantity(Term term, String java, Style style, Formula guard) {
     }
 
     private Formula ordered(Term order, String operator, Quantity other) {
-        return isNumber()
+        return isInteger()
                 ? Formula.comparison(order, java, operator, other.java)
                 : Formula.comparison(order, java + ".compareTo(" + other.java + ")", operator, "0");
     }

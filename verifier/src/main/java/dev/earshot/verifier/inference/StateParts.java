@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 /**
  * The state of one process, taken apart: what is true or false of it, and what can be compared. Sealed types and sets
@@ -26,8 +27,11 @@ final class StateParts {
 
     private final Class<?> type;
     private final Subject subject;
+    private final Set<Function> carried;
 
-    StateParts(Protocol<?> protocol, TransitionSystem system, Subject subject) {
+    /** @param carried see {@link Carried} */
+    StateParts(Protocol<?> protocol, TransitionSystem system, Set<Function> carried, Subject subject) {
+        this.carried = carried;
         this.type = protocol.type();
         this.subject = subject;
         for (int i = 0; i < system.variables().size(); i++) {
@@ -65,7 +69,7 @@ final class StateParts {
 
     private void add(Layout layout, String java, Formula guard) {
         if (layout instanceof Layout.Plain plain) {
-            add(value(plain.function()), plain.type(), java, guard);
+            addPlain(plain, java, guard);
         } else if (layout instanceof Layout.Maybe maybe) {
             Term present = value(maybe.present());
             Formula there = Formula.and(
@@ -83,8 +87,11 @@ final class StateParts {
         }
     }
 
-    private void add(Term term, Class<?> declared, String java, Formula guard) {
-        quantities.add(new Quantity(term, java, style(term.sort(), declared), guard));
+    private void addPlain(Layout.Plain plain, String java, Formula guard) {
+        Term term = value(plain.function());
+        Class<?> declared = plain.type();
+        quantities.add(
+                new Quantity(term, java, style(term.sort(), declared), guard, carried.contains(plain.function())));
         if (term.sort() == Sort.BOOL) {
             flags.add(Formula.and(guard, Formula.flag(term, java)));
             flags.add(Formula.and(guard, Formula.flag(term, java).not()));

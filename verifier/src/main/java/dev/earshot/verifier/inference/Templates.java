@@ -1,6 +1,7 @@
 package dev.earshot.verifier.inference;
 
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The shapes that invariants of round-based algorithms have. Each says: where a condition holds of a process p,
@@ -28,6 +30,7 @@ final class Templates {
     private final Protocol<?> protocol;
     private final TransitionSystem system;
     private final Landmarks landmarks;
+    private final Set<Function> carried;
     private final boolean hasCrashes;
     private final Subject p = Subject.variable("p", Tense.NOW);
     private final Subject q = Subject.variable("q", Tense.NOW);
@@ -38,6 +41,7 @@ final class Templates {
         this.protocol = protocol;
         this.system = system;
         this.landmarks = new Landmarks(protocol, system);
+        this.carried = Carried.of(system);
         this.hasCrashes = system.speaksOf(Vocabulary.ALIVE);
     }
 
@@ -99,7 +103,7 @@ final class Templates {
             landmarks.quorums(q, literal).forEach(quorum -> conclude("quorum", Formula.Junction.TRUE, quorum));
         }
         Subject first = Subject.variable("q", Tense.INITIAL);
-        for (Formula literal : signed(new StateParts(protocol, system, first).flags)) {
+        for (Formula literal : signed(new StateParts(protocol, system, carried, first).flags)) {
             conclude("provenance", Formula.Junction.TRUE, first.forAll(literal));
             conclude("provenance", Formula.Junction.TRUE, first.exists(literal));
         }
@@ -185,7 +189,7 @@ final class Templates {
 
     /** Booleans count only where they are what is agreed on, and the identity only where fields name processes. */
     private List<Quantity> quantities(Subject who) {
-        List<Quantity> all = new ArrayList<>(new StateParts(protocol, system, who).quantities);
+        List<Quantity> all = new ArrayList<>(new StateParts(protocol, system, carried, who).quantities);
         all.removeIf(each -> each.term().sort() == Sort.BOOL && !isInput(each));
         if (all.stream().anyMatch(each -> each.term().sort() == Sort.PID)) {
             all.add(id(who));
@@ -195,7 +199,7 @@ final class Templates {
 
     /** What can be true or false of one process. */
     private List<Formula> literals(Subject who) {
-        List<Formula> atoms = new ArrayList<>(new StateParts(protocol, system, who).flags);
+        List<Formula> atoms = new ArrayList<>(new StateParts(protocol, system, carried, who).flags);
         for (Quantity number :
                 quantities(who).stream().filter(Quantity::isNumber).toList()) {
             for (Quantity bound : landmarks.bounds) {
