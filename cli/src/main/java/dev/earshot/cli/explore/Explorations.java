@@ -34,6 +34,7 @@ final class Explorations {
     /**
      * What is to be found out of each protocol.
      *
+     * @param hasValues whether the number of values was asked for; else it follows the claims
      * @param drawn whether to draw the states
      * @param needed whether its assumptions are needed, too
      * @param inductive whether to check the invariants from every state instead of exploring
@@ -42,6 +43,7 @@ final class Explorations {
      */
     record Question(
             ExplorationOptions options,
+            boolean hasValues,
             boolean drawn,
             boolean needed,
             boolean inductive,
@@ -105,7 +107,9 @@ final class Explorations {
         for (ExploredProtocol one : found) {
             text.append(one.text()).append('\n');
             data.add(one.data());
-            one.figures().forEach((key, value) -> figures.merge(key, value, Long::sum));
+            one.figures()
+                    .forEach((key, value) ->
+                            figures.merge(key, value, key.equals(ExploredRuns.CHOSEN_BOUND) ? Math::min : Long::sum));
             exit = ExploredProtocol.worse(exit, one.exit());
         }
         for (Protocol<?> protocol :
@@ -133,7 +137,12 @@ final class Explorations {
 
     private <P extends RoundProcess<?, ?>> ExploredProtocol explored(Protocol<P> protocol) {
         try (ProgressBar progress = new ProgressBar(console, "states", Long.MAX_VALUE)) {
-            ExplorationOptions options = begun(question.options())
+            int needed = Explorer.valuesNeeded(
+                    protocol, question.options().n(), question.options().claims());
+            ExplorationOptions options = begun(
+                            question.hasValues()
+                                    ? question.options()
+                                    : question.options().withValues(needed))
                     .watchedBy(
                             question.options().cancelled(),
                             at -> progress.counted(
@@ -151,7 +160,7 @@ final class Explorations {
             List<AssumptionNeed> needs = question.needed() ? Explorer.need(protocol, all(options)) : List.of();
             Optional<StatePicture> picture =
                     question.drawn() ? Optional.of(StatePicture.of(protocol, all(options))) : Optional.empty();
-            return new ExploredRuns(protocol, options, exploration, kept, needs, picture);
+            return new ExploredRuns(protocol, options, needed, exploration, kept, needs, picture);
         } catch (IllegalArgumentException e) {
             throw new InputException(e.getMessage(), e);
         }

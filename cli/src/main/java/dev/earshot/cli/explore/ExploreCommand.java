@@ -82,10 +82,11 @@ public final class ExploreCommand implements Command {
     @Option(
             names = "--values",
             paramLabel = "COUNT",
-            defaultValue = "2",
             converter = OptionValues.Positive.class,
-            description = "How many different inputs there are; each process starts with any of them (default: 2).")
-    int values;
+            description =
+                    "How many different inputs there are; each process starts with any of them (default: 2, or k + 1 where a claim"
+                            + " compares a number of distinct values with k).")
+    Integer values;
 
     @Option(
             names = "--rounds",
@@ -197,7 +198,8 @@ public final class ExploreCommand implements Command {
         AtomicBoolean cancelled = new AtomicBoolean();
         Explorations explorations = new Explorations(
                 console,
-                new Explorations.Question(options(cancelled), form == Form.HTML, needed, inductive, always, again),
+                new Explorations.Question(
+                        options(cancelled), values != null, form == Form.HTML, needed, inductive, always, again),
                 new RunFiles("explore", console, folder, classPath));
         Answer answer = Interruption.told(
                 () -> cancelled.set(true),
@@ -241,10 +243,11 @@ public final class ExploreCommand implements Command {
     private ExplorationOptions options(AtomicBoolean cancelled) {
         ExplorationOptions options;
         try {
-            options = ExplorationOptions.of(group.n).withValues(values);
+            options = ExplorationOptions.of(group.n);
         } catch (IllegalArgumentException e) {
             throw new InputException(e.getMessage(), e);
         }
+        options = values == null ? options : options.withValues(values);
         options = rounds == null ? options : options.withRounds(rounds);
         options = turns ? options.withCoordination(ExplorationOptions.Coordination.TAKING_TURNS) : options;
         options = noReduction ? options.withoutReductions() : options;

@@ -2,6 +2,7 @@ package dev.earshot.cli.explore;
 
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
+import dev.earshot.cli.options.FewValues;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.RunFiles;
 import dev.earshot.cli.report.Exit;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 /**
  * The result of exploring one protocol's runs.
  *
+ * @param valuesNeeded how many input values the claims call for
  * @param kept the counterexamples in their files
  * @param needs which assumptions are needed; empty if that was not asked
  * @param picture of the states; empty if that was not asked
@@ -34,11 +36,15 @@ import java.util.stream.Collectors;
 record ExploredRuns(
         Protocol<?> protocol,
         ExplorationOptions options,
+        int valuesNeeded,
         Exploration exploration,
         List<Kept> kept,
         List<AssumptionNeed> needs,
         Optional<StatePicture> picture)
         implements ExploredProtocol {
+    /** The figure that names a bound on rounds which nobody asked for; of several protocols, the least. */
+    static final String CHOSEN_BOUND = "rounds";
+
     /** Of searches of more rounds only this many are told one by one. */
     private static final int MOST_ROUNDS = 60;
 
@@ -72,13 +78,19 @@ record ExploredRuns(
                 .append(byRound(tally))
                 .append(sum(tally))
                 .append('\n');
-        summary().notes().forEach(note -> text.append("  note: ").append(note).append('\n'));
+        notes().forEach(note -> text.append("  note: ").append(note).append('\n'));
         undecided().forEach(line -> text.append("  undecided: ").append(line).append('\n'));
         needs.forEach(need -> text.append("  ").append(needed(need)).append('\n'));
         for (Kept each : kept) {
             text.append('\n').append(refuted(each));
         }
         return text.toString();
+    }
+
+    private List<String> notes() {
+        List<String> notes = new ArrayList<>(summary().notes());
+        FewValues.note(protocol, options.n(), options.values(), valuesNeeded).ifPresent(notes::add);
+        return notes;
     }
 
     private String refuted(Kept each) {
@@ -195,6 +207,9 @@ record ExploredRuns(
                         .longValue());
         figures.put("orbits", summary().tally().orbits());
         figures.put("transitions", summary().tally().transitions());
+        if (options.rounds().isEmpty()) {
+            summary().bound().ifPresent(rounds -> figures.put(CHOSEN_BOUND, (long) rounds));
+        }
         return figures;
     }
 
@@ -214,7 +229,7 @@ record ExploredRuns(
         data.put("byRound", tally.byRound());
         data.put("localStates", tally.localStates());
         data.put("claims", summary().claims().stream().map(ExploredRuns::claim).toList());
-        data.put("notes", summary().notes());
+        data.put("notes", notes());
         data.put("undecided", undecided());
         data.put("needs", needs.stream().map(this::need).toList());
         data.put("refutations", kept.stream().map(this::refutation).toList());
@@ -269,7 +284,7 @@ record ExploredRuns(
         List<Long> byRound = summary().tally().byRound();
         page.bars("States first reached, by round", byRound);
         picture.ifPresent(it -> it.show(page, exploration));
-        summary().notes().forEach(note -> page.paragraph("Note: " + note + "."));
+        notes().forEach(note -> page.paragraph("Note: " + note + "."));
         undecided().forEach(line -> page.paragraph("Undecided: " + line + "."));
         needs.forEach(need -> page.paragraph(needed(need) + "."));
         List<String> rounds =

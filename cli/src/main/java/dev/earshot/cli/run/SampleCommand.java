@@ -6,6 +6,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Refutation;
+import dev.earshot.cli.options.FewValues;
 import dev.earshot.cli.options.GroupOptions;
 import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.ProtocolOptions;
@@ -24,9 +25,11 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.Sample;
 import dev.earshot.specs.sampling.Shrinker;
+import dev.earshot.verifier.explore.Explorer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
@@ -72,10 +75,10 @@ public final class SampleCommand extends Question {
     @Option(
             names = "--values",
             paramLabel = "COUNT",
-            defaultValue = "2",
             converter = OptionValues.Positive.class,
-            description = "How many different inputs there are (default: 2).")
-    int values;
+            description =
+                    "How many different inputs there are (default: 2, or k + 1 where a claim compares a number of distinct values with k).")
+    Integer values;
 
     @Option(
             names = "--under",
@@ -114,7 +117,11 @@ public final class SampleCommand extends Question {
         Optional<RoundPredicate<P>> predicate = Optional.ofNullable(under).map(SampleCommand::<P>predicate);
         int perRun = length == null ? Math.max(8, 4 * algorithm.rounds().size()) : length;
         int runs = (rounds - 1) / perRun + 1;
-        SamplerText sampler = new SamplerText(values, perRun, seed, Optional.ofNullable(under));
+        int needed = Explorer.valuesNeeded(algorithm, group.n, Set.of());
+        int drawn = values == null ? needed : values;
+        FewValues.note(algorithm, group.n, drawn, needed)
+                .ifPresent(note -> console.err().println("note: " + note));
+        SamplerText sampler = new SamplerText(drawn, perRun, seed, Optional.ofNullable(under));
         Sample sample;
         try (ProgressBar progress = new ProgressBar(console, "runs", runs)) {
             IntPredicate goOn = done -> {

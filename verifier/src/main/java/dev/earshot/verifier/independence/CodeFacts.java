@@ -83,6 +83,15 @@ public record CodeFacts(
                 && reach.fieldsRead().stream().noneMatch(name -> isStateField(protocol.type(), name));
     }
 
+    /** Whether one of these claims may ask for a number of distinct values. */
+    public static boolean countsValues(Protocol<?> protocol, List<?> claims) {
+        Reach reach = new Reach(new Classes(protocol.type()));
+        reach.use(protocol.type());
+        claims.forEach(claim -> reach.objects().of(claim, "a claim", Reach.Because.OF_CLAIM));
+        reach.finish();
+        return reach.uses().contains(Known.Use.COUNTS_VALUES);
+    }
+
     private static boolean isStateField(Class<?> process, String name) {
         for (Class<?> c = process; c != RoundProcess.class; c = c.getSuperclass()) {
             for (Field field : c.getDeclaredFields()) {

@@ -37,7 +37,7 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
     public enum Finding {
         /** All are proved. */
         PROVED,
-        /** All hold in every run of the one group, with two input values. */
+        /** All hold in every run of the one group, with the input values that the claims call for. */
         EXPLORED,
         /** An executed run breaks one, or its code throws. */
         REFUTED,
@@ -118,7 +118,9 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
                 .withClaims(claims.toArray(String[]::new))
                 .watchedBy(() -> isCancelled, progress -> {});
         try {
-            Exploration found = Explorer.explore(unconstrained(member), options);
+            Protocol<P> free = unconstrained(member);
+            Exploration found =
+                    Explorer.explore(free, options.withValues(Explorer.valuesNeeded(free, n, options.claims())));
             if (found instanceof Exploration.Refuted refuted) {
                 Counterexample first = refuted.counterexamples().get(0);
                 return refuted(values, isAllowed, first.claim(), first.trace());

@@ -2,6 +2,7 @@ package dev.earshot.verifier.explore.answer;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** What exploring found. */
 public sealed interface Exploration {
@@ -20,6 +21,7 @@ public sealed interface Exploration {
      *
      * @param protocol the simple name of the algorithm's class
      * @param strength what was to be explored, as in {@code EXPLORED n=4 values=2}
+     * @param bound the last round that was executed, if runs go on after it
      * @param tally how much was explored
      * @param claims what was found of each claim, in the order stated, definedness last
      * @param notes what else a reader should know: what states keep and why, which reductions were used
@@ -28,6 +30,7 @@ public sealed interface Exploration {
     record Summary(
             String protocol,
             String strength,
+            OptionalInt bound,
             Counts tally,
             List<ClaimResult> claims,
             List<String> notes,
