@@ -128,6 +128,9 @@ public final class ByzantineSynchroniser extends DecidingProcess<Boolean, Intege
                     "unforgeability", g -> g.forAll(p -> p.view == 0 || g.exists(q -> isHonest(q) && q.due >= p.view)));
             spec.property("views do not outrun phases", g -> g.forAll(p -> p.view <= g.phase()));
             spec.step("views only grow", (before, after) -> before.forAll(p -> after.at(p).view >= p.view));
+            spec.step(
+                    "the output is the first view entered",
+                    (before, after) -> after.forAll(p -> before.at(p).view > 0 || p.view == 0 || p.decided(p.view)));
             spec.step("irrevocability", Consensus.irrevocability());
             spec.reachable("one is behind", g -> g.exists(p -> g.exists(q -> p.view > q.view)));
             spec.termination("all enter a view in a good phase")
