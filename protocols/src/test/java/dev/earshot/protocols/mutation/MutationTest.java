@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,15 +28,10 @@ class MutationTest {
     private static final String VACUOUS = "vacuous  ";
     private static final String UNKNOWN = "unknown  ";
 
-    /** Of their mutants nobody has said yet which are no mistakes. */
-    private static final Set<String> OPEN =
-            Set.of("PbftViewChange", "ByzantineSynchroniser", "KSetEarlyStopping", "MultiLastVoting", "GameOfLife");
-
     static Stream<String> names() {
         return Catalog.entries().stream()
                 .filter(entry -> entry.unproved().isEmpty())
-                .map(entry -> entry.name())
-                .filter(name -> !OPEN.contains(name));
+                .map(entry -> entry.name());
     }
 
     /** One in so many, of algorithms whose mutants are decided quickly. */

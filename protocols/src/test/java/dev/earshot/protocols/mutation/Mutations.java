@@ -253,6 +253,13 @@ final class Mutations {
                 system.enforced(),
                 system.claims(),
                 system.terminations());
-        mutants.putIfAbsent(name, new Mutant(name, round, mutant));
+        // parts that differ in their bound variables only are printed alike
+        String unique = name;
+        for (int i = 2;
+                mutants.containsKey(unique) && !mutants.get(unique).system().equals(mutant);
+                i++) {
+            unique = name + " (" + i + ")";
+        }
+        mutants.putIfAbsent(unique, new Mutant(unique, round, mutant));
     }
 }
