@@ -84,15 +84,17 @@ final class Sets {
         return List.copyOf(facts);
     }
 
+    /** Only counts that look at the same fields are joined; unions of all others drown proofs on altered messages. */
     private static List<Term> ofSum(Apply sum) {
         List<Term> facts = new ArrayList<>();
         Var q = Var.fresh("q", Sort.PID);
-        Term union = null;
+        Map<Set<Term>, Term> unions = new HashMap<>();
         for (Term summand : sum.arguments()) {
             Term factor =
                     summand instanceof Apply multiple && multiple.is(Operator.MUL) ? multiple.argument(1) : summand;
             if (factor instanceof Bind count) {
                 Term member = Rewriting.instantiate(count, List.of(q));
+                Term union = unions.get(fields(member, q));
                 if (union != null) {
                     facts.add(Terms.eq(
                             Terms.add(Terms.count(q, union), count),
@@ -100,10 +102,22 @@ final class Sets {
                                     Terms.count(q, Terms.or(union, member)),
                                     Terms.count(q, Terms.and(union, member)))));
                 }
-                union = union == null ? member : Terms.or(union, member);
+                unions.merge(fields(member, q), member, Terms::or);
             }
         }
         return facts;
+    }
+
+    private static Set<Term> fields(Term member, Var q) {
+        Set<Term> fields = new HashSet<>();
+        Rewriting.visit(member, part -> {
+            if (part instanceof Apply apply
+                    && apply.symbol() instanceof Function
+                    && apply.arguments().contains(q)) {
+                fields.add(part);
+            }
+        });
+        return fields;
     }
 
     /**

@@ -165,23 +165,26 @@ class SetAxiomsTest {
 
     @Test
     void what_is_said_of_sums_of_counts_holds_and_not_if_the_sets_are_taken_to_be_apart() {
-        Term sum = Terms.add(counts().subList(0, 4).toArray(Term[]::new));
+        Var p = Var.fresh("p", Sort.PID);
+        Var q = Var.fresh("q", Sort.PID);
+        Term sum = Terms.add(
+                Terms.count(q, Terms.le(apply(X, q), apply(X, p))),
+                Terms.mul(2, Terms.count(q, Terms.eq(apply(X, q), Terms.integer(1)))),
+                Terms.count(q, Terms.lt(Terms.integer(0), apply(X, q))),
+                Terms.count(q, apply(HO, p, q)));
         List<Term> facts = Sets.ofSums(Terms.le(sum, Terms.n()), sum.free());
         Term all = Terms.forAll(List.copyOf(sum.free()), Terms.and(facts));
         Term apart = Rewriting.rewrite(
-                all, part -> part instanceof Bind count && isIntersection(count, sum) ? Terms.integer(0) : part);
+                all, part -> part instanceof Bind count && isIntersection(count) ? Terms.integer(0) : part);
 
-        assertThat(facts).hasSize(3);
+        assertThat(facts).hasSize(2);
         assertThat(LongStream.range(0, 60).mapToObj(SetAxiomsTest::state))
                 .allMatch(state -> Evaluator.holds(all, state))
                 .anyMatch(state -> !Evaluator.holds(apart, state));
     }
 
-    private static boolean isIntersection(Bind count, Term sum) {
-        return count.is(Binder.COUNT)
-                && count.body() instanceof Apply body
-                && body.is(Operator.AND)
-                && !((Apply) sum).arguments().contains(count);
+    private static boolean isIntersection(Bind count) {
+        return count.is(Binder.COUNT) && count.body() instanceof Apply body && body.is(Operator.AND);
     }
 
     /** What is said of members where a size is compared with a small number, with other numbers in it if asked for. */
