@@ -221,7 +221,7 @@ public final class ItfFile {
         List<Object> values = new ArrayList<>();
         for (Json input : inputs) {
             try {
-                values.add(input(input, algorithm.inputs()));
+                values.add(Inputs.withoutNull(input(input, algorithm.inputs())));
             } catch (IllegalArgumentException e) {
                 throw expect.failed(input, e.getMessage());
             }

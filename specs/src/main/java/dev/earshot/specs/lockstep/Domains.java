@@ -161,9 +161,11 @@ public final class Domains {
         int numbers = isNumber ? count : Math.min(count, MOST_INSIDE);
         List<Object> values =
                 IntStream.range(0, numbers).mapToObj(i -> (Object) i).toList();
-        return List.copyOf(
-                new Domains(Math.min(n, MOST_INSIDE), values, numbers - 1, null, "inputs are", "making them up")
-                        .of(type, Map.of()));
+        return new Domains(Math.min(n, MOST_INSIDE), values, numbers - 1, null, "inputs are", "making them up")
+                .of(type, Map.of()).stream()
+                        // a constructor may make a component null
+                        .filter(input -> !Content.holdsNull(input))
+                        .toList();
     }
 
     private Leaves leaves(Type type, Map<TypeVariable<?>, Type> bindings) {

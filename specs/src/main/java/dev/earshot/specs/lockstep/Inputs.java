@@ -140,4 +140,17 @@ public final class Inputs {
         }
         return Domains.ofInputs(declared, count, n);
     }
+
+    /**
+     * The same input.
+     *
+     * @throws IllegalArgumentException if one of its records holds null, which proofs exclude
+     */
+    public static Object withoutNull(Object input) {
+        if (Content.holdsNull(input)) {
+            throw new IllegalArgumentException("the input " + StateFields.show(input)
+                    + " holds null; nothing is claimed of such runs, so use an Optional");
+        }
+        return input;
+    }
 }

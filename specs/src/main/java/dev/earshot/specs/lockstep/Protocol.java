@@ -408,10 +408,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      */
     public void requireGiven(List<?> inputs) {
         for (int p = 0; p < inputs.size(); p++) {
-            if (Content.holdsNull(inputs.get(p))) {
-                throw new IllegalArgumentException("the input of " + Pid.of(p) + ", " + StateFields.show(inputs.get(p))
-                        + ", holds null; nothing is claimed of such runs, so use an Optional");
-            }
+            Inputs.withoutNull(inputs.get(p));
             boolean missing = inputs.get(p) == null && this.inputs.type() != Void.class;
             if (missing || Content.namesBeyond(inputs.get(p), inputs.size())) {
                 throw new IllegalArgumentException("the input of " + Pid.of(p) + ", " + StateFields.show(inputs.get(p))

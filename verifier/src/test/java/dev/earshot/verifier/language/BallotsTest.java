@@ -73,10 +73,37 @@ class BallotsTest {
     @Test
     void an_input_holds_no_null_in_proofs_and_is_refused_with_one_in_runs() {
         assertThat(verdicts(spec -> spec.invariant("own", g -> g.forAll(p -> !p.decided() || p.decided(p.vote)))))
-                .contains("PROVED for all n every operation is defined");
+                .contains("PROVED for all n own");
         assertThatThrownBy(() -> Protocol.of(Voter::new, spec -> {}).requireGiven(List.of(new Ballot(Vote.NO, null))))
-                .hasMessage("the input of p0, Ballot[vote=NO, friends=null], holds null; nothing is claimed of such"
+                .hasMessage("the input Ballot[vote=NO, friends=null] holds null; nothing is claimed of such"
                         + " runs, so use an Optional");
+    }
+
+    record Lossy(Integer number) {
+        Lossy {
+            number = number == 1 ? null : number;
+        }
+    }
+
+    static final class Losing extends DecidingProcess<Lossy, Integer> {
+        @Override
+        protected void init(Lossy input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Round<Boolean>() {
+                @Override
+                public void send(Outbox<Boolean> out) {}
+
+                @Override
+                public void update(Mailbox<Boolean> in) {}
+            });
+        }
+    }
+
+    @Test
+    void no_input_is_made_up_in_which_a_constructor_leaves_a_null() {
+        assertThat(Protocol.of(Losing::new, spec -> {}).inputs().domain(3)).containsExactly(new Lossy(0), new Lossy(2));
     }
 
     @Test
