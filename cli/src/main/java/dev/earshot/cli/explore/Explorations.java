@@ -10,6 +10,7 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.Explorer;
+import dev.earshot.verifier.explore.ValuesNeeded;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
 import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
@@ -137,12 +138,12 @@ final class Explorations {
 
     private <P extends RoundProcess<?, ?>> ExploredProtocol explored(Protocol<P> protocol) {
         try (ProgressBar progress = new ProgressBar(console, "states", Long.MAX_VALUE)) {
-            int needed = Explorer.valuesNeeded(
+            ValuesNeeded needed = ValuesNeeded.of(
                     protocol, question.options().n(), question.options().claims());
             ExplorationOptions options = begun(
                             question.hasValues()
                                     ? question.options()
-                                    : question.options().withValues(needed))
+                                    : question.options().withValues(needed.usual()))
                     .watchedBy(
                             question.options().cancelled(),
                             at -> progress.counted(

@@ -2,12 +2,12 @@ package dev.earshot.cli.explore;
 
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
-import dev.earshot.cli.options.FewValues;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.RunFiles;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.explore.ValuesNeeded;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.answer.Counterexample;
@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
 record ExploredRuns(
         Protocol<?> protocol,
         ExplorationOptions options,
-        int valuesNeeded,
+        ValuesNeeded valuesNeeded,
         Exploration exploration,
         List<Kept> kept,
         List<AssumptionNeed> needs,
@@ -89,7 +89,7 @@ record ExploredRuns(
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>(summary().notes());
-        FewValues.note(protocol, options.n(), options.values(), valuesNeeded).ifPresent(notes::add);
+        valuesNeeded.note(options.values()).ifPresent(notes::add);
         return notes;
     }
 

@@ -6,7 +6,6 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Refutation;
-import dev.earshot.cli.options.FewValues;
 import dev.earshot.cli.options.GroupOptions;
 import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.ProtocolOptions;
@@ -25,7 +24,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.Sample;
 import dev.earshot.specs.sampling.Shrinker;
-import dev.earshot.verifier.explore.Explorer;
+import dev.earshot.verifier.explore.ValuesNeeded;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -117,10 +116,9 @@ public final class SampleCommand extends Question {
         Optional<RoundPredicate<P>> predicate = Optional.ofNullable(under).map(SampleCommand::<P>predicate);
         int perRun = length == null ? Math.max(8, 4 * algorithm.rounds().size()) : length;
         int runs = (rounds - 1) / perRun + 1;
-        int needed = Explorer.valuesNeeded(algorithm, group.n, Set.of());
-        int drawn = values == null ? needed : values;
-        FewValues.note(algorithm, group.n, drawn, needed)
-                .ifPresent(note -> console.err().println("note: " + note));
+        ValuesNeeded needed = ValuesNeeded.of(algorithm, group.n, Set.of());
+        int drawn = values == null ? needed.usual() : values;
+        needed.note(drawn).ifPresent(note -> console.err().println("note: " + note));
         SamplerText sampler = new SamplerText(drawn, perRun, seed, Optional.ofNullable(under));
         Sample sample;
         try (ProgressBar progress = new ProgressBar(console, "runs", runs)) {

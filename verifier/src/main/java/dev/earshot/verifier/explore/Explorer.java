@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,16 +112,6 @@ public final class Explorer {
      */
     public static Optional<StateGraph> graph(Protocol<?> protocol, ExplorationOptions options, int most) {
         return graphOf(Setup.of(protocol, options), most);
-    }
-
-    /**
-     * How many input values the claims call for: two, or k + 1 where one compares {@code distinct} with k &lt; n. With
-     * fewer, such a claim holds of any algorithm that only passes inputs on.
-     *
-     * @param claims the names of the claims that count; all if empty
-     */
-    public static int valuesNeeded(Protocol<?> protocol, int n, Set<String> claims) {
-        return ValuesNeeded.of(protocol, n, claims);
     }
 
     /** Whether every altered message can be tried. Of numbers, maps and trees only some are. */

@@ -7,8 +7,10 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
+import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.independence.CodeFacts;
 import java.lang.reflect.Proxy;
@@ -17,20 +19,63 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
- * How many input values it takes for claims that count values to be put to the test. In the states of a few random runs
- * each claim is told that there are 3, 4, … values, until it changes its answer. This only chooses a default.
+ * How many input values the claims call for: two, or k + 1 where one compares {@code distinct} with k &lt; n. With fewer,
+ * such a claim holds of any algorithm that only passes inputs on.
+ *
+ * <p>In the states of a few random runs each claim is told other numbers of values, to find where it changes its answer.
+ * That only chooses a default and a note, and decides no verdict.
  */
-final class ValuesNeeded {
+public final class ValuesNeeded {
     private static final int USUAL = 2;
-    private static final int RUNS = 20;
+    /** The runs that are looked at have about so many processes together. */
+    private static final int PROCESSES = 80;
+    /** Records multiply the values of their components; the default stops at so many inputs. */
+    private static final int MOST_INPUTS = 100;
 
-    private ValuesNeeded() {}
+    private final Inputs inputs;
+    private final int n;
+    private final int needed;
 
-    static <P extends RoundProcess<?, ?>> int of(Protocol<P> protocol, int n, Set<String> names) {
+    private ValuesNeeded(Inputs inputs, int n, int needed) {
+        this.inputs = inputs;
+        this.n = n;
+        this.needed = needed;
+    }
+
+    /**
+     * For a group of n processes.
+     *
+     * @param claims the names of the claims that count; all if empty
+     */
+    public static ValuesNeeded of(Protocol<?> protocol, int n, Set<String> claims) {
+        return new ValuesNeeded(protocol.inputs(), n, needed(protocol, n, claims));
+    }
+
+    /** The number to use where none is asked for. */
+    public int usual() {
+        int values = USUAL;
+        while (values < needed && inputs.domain(values + 1, n).size() <= Math.max(MOST_INPUTS, needed)) {
+            values++;
+        }
+        return values;
+    }
+
+    /** Says that so many values are too few; empty if they are not, or the type of inputs has no more. */
+    public Optional<String> note(int values) {
+        boolean areTooFew = needed > Math.max(USUAL, values)
+                && inputs.domain(values, n).size()
+                        < inputs.domain(values + 1, n).size();
+        return areTooFew
+                ? Optional.of("a claim asks whether there are " + needed + " different values, which " + values
+                        + " inputs may make trivial; try --values " + needed)
+                : Optional.empty();
+    }
+
+    private static <P extends RoundProcess<?, ?>> int needed(Protocol<P> protocol, int n, Set<String> names) {
         List<Object> claims = new ArrayList<>();
         for (Claim<P> claim : protocol.spec().claims()) {
             if (names.isEmpty() || names.contains(claim.name())) {
@@ -48,18 +93,34 @@ final class ValuesNeeded {
         Map<Object, Integer> least = new HashMap<>();
         try {
             Sampler.of(protocol, n)
-                    .runs(RUNS)
+                    .runs(Math.max(1, PROCESSES / n))
                     .sample(
                             done -> true,
-                            run -> claims.forEach(claim -> IntStream.rangeClosed(USUAL + 1, n)
-                                    .filter(values -> answer(claim, run, values).isPresent()
-                                            && !answer(claim, run, values).equals(answer(claim, run, values - 1)))
-                                    .findFirst()
-                                    .ifPresent(values -> least.merge(claim, values, Math::min))));
+                            run -> claims.forEach(claim ->
+                                    turning(claim, run).ifPresent(values -> least.merge(claim, values, Math::min))));
         } catch (ProtocolException | IllegalArgumentException e) {
             // the search meets the same, and reports it
         }
         return least.values().stream().reduce(USUAL, Math::max);
+    }
+
+    /** A number of values for which the claim says another thing than for one less, found by bisection. */
+    private static OptionalInt turning(Object claim, Lockstep<?> run) {
+        Optional<Boolean> usual = answer(claim, run, USUAL);
+        int low = USUAL;
+        int high = run.n();
+        if (usual.equals(answer(claim, run, high))) {
+            return OptionalInt.empty();
+        }
+        while (high - low > 1) {
+            int middle = (low + high) / 2;
+            if (usual.equals(answer(claim, run, middle))) {
+                low = middle;
+            } else {
+                high = middle;
+            }
+        }
+        return OptionalInt.of(high);
     }
 
     /** Empty if the claim throws. */
@@ -70,7 +131,8 @@ final class ValuesNeeded {
                     claim instanceof PairClaim<?> pair
                             ? ((PairClaim<P>) pair).holds(run.initial(), counting(run.now(), values))
                             : ((StateClaim<P>) claim).holds(counting(run.now(), values)));
-        } catch (RuntimeException | AssertionError e) {
+        } catch (Throwable e) {
+            Thrown.refuseOfMachine(e);
             return Optional.empty();
         }
     }

@@ -10,6 +10,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.explore.Explorer;
+import dev.earshot.verifier.explore.ValuesNeeded;
 import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -119,8 +120,10 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
                 .watchedBy(() -> isCancelled, progress -> {});
         try {
             Protocol<P> free = unconstrained(member);
-            Exploration found =
-                    Explorer.explore(free, options.withValues(Explorer.valuesNeeded(free, n, options.claims())));
+            Exploration found = Explorer.explore(
+                    free,
+                    options.withValues(
+                            ValuesNeeded.of(free, n, options.claims()).usual()));
             if (found instanceof Exploration.Refuted refuted) {
                 Counterexample first = refuted.counterexamples().get(0);
                 return refuted(values, isAllowed, first.claim(), first.trace());
