@@ -37,6 +37,8 @@ class CatalogExplorationTest {
             NewAlgorithm, 3, 18211, EXPLORED n=3 values=2
             BenOr, 4, 212, EXPLORED n=4 values=2
             Paxos, 2, 920, EXPLORED n=2 values=2
+            KSetFloodMin, 3, 90, EXPLORED n=3 values=2
+            KSetEarlyStopping, 3, 678, EXPLORED n=3 values=2
             SetAgreement, 4, 516, EXPLORED n=4 values=2
             Renaming, 4, 256, EXPLORED n=4 values=2
             EagerReliableBroadcast, 3, 408, EXPLORED n=3 values=2
@@ -62,9 +64,7 @@ class CatalogExplorationTest {
             ByzantineSynchroniser, 2, 126, EXPLORED n=2 values=2 rounds=4
             FloodMin, 4, 132, EXPLORED n=4 values=2 rounds=6
             FloodSet, 3, 348, EXPLORED n=3 values=2 rounds=5
-            KSetFloodMin, 3, 186, EXPLORED n=3 values=2 rounds=5
             EarlyStopping, 3, 1431, EXPLORED n=3 values=2 rounds=5
-            KSetEarlyStopping, 3, 1710, EXPLORED n=3 values=2 rounds=5
             MultiLastVoting, 2, 560, EXPLORED n=2 values=2 rounds=6
             DynamicMembership, 2, 568, EXPLORED n=2 values=2 rounds=6
             GameOfLife, 4, 58, EXPLORED n=4 values=2 rounds=6

@@ -34,7 +34,7 @@ REFUTED  HalfRule.agreement   n=3, 2 rounds, executed
     2   |  heard {0,2}  decided=true decision=0 |  heard {}                             |  heard {}
 </failure>
       <system-out>REFUTED n=3   property   ToyOneThirdRule.java:83
-UNKNOWN   follows from the invariants   ToyOneThirdRule.java:83   6,000,000 rlimit   2.20 s
+UNKNOWN   follows from the invariants   ToyOneThirdRule.java:83   6,000,000 rlimit   2.20 s   the invariants do not imply it
 </system-out>
     </testcase>
     <testcase classname="dev.earshot.specs.toy.ToyOneThirdRule" name="validity" time="0.990">
