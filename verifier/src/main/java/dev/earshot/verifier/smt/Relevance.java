@@ -76,6 +76,8 @@ final class Relevance {
                 missed.ifPresentOrElse(doubtful::add, doubtful::clear);
             }
         }
+        // all hypotheses together have no counterexample in the groups that are left
+        next = Math.max(next, largest + 1);
         if (isFirst) {
             dropSuperseded();
         }

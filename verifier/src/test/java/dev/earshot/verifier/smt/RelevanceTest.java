@@ -1,0 +1,39 @@
+package dev.earshot.verifier.smt;
+
+import static dev.earshot.verifier.formula.Terms.apply;
+import static dev.earshot.verifier.formula.Terms.eq;
+import static dev.earshot.verifier.formula.Terms.forAll;
+import static dev.earshot.verifier.formula.Terms.implies;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RelevanceTest {
+    private static final Var P = Var.fresh("p", Sort.PID);
+    private static final Var Q = Var.fresh("q", Sort.PID);
+
+    private static Labelled unique(String field) {
+        Function function = Function.of(field, List.of(Sort.PID), Sort.INT, Role.STATE);
+        Term same = eq(apply(function, P), apply(function, Q));
+        return new Labelled("unique " + field, forAll(List.of(P, Q), implies(same, eq(P, Q))));
+    }
+
+    /** One process alone does not need it. */
+    @Test
+    void what_two_processes_need_stays_where_all_hypotheses_came_back() {
+        Labelled needed = unique("name");
+        Sequent sequent = new Sequent("unique", List.of(needed), new Labelled("goal", needed.formula()));
+
+        Sequent lean = new Relevance(new FiniteSolver(new Z3()), 1_000_000, sequent, 1).upTo(3);
+
+        assertThat(lean.hypotheses()).containsExactly(needed);
+    }
+}
