@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode;
 
-import dev.earshot.verifier.formula.Fingerprint;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.transition.Definedness;
 import java.util.Arrays;
 import java.util.Iterator;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Prints terms for people: {@code n < 2*|{q : ho(p, q)}|}, {@code forall p q. decided(p) => x(q) = v}.
@@ -136,7 +137,9 @@ public final class Printer {
             names.put(variable, bound.get(bound.size() - 1));
         }
         Map<Term, String> outer = new HashMap<>(lets);
-        Optional<String> values = bind.is(Binder.COUNT) ? values(bind.body()) : Optional.empty();
+        Optional<String> values = Holders.counted(bind, UnaryOperator.identity())
+                .filter(holders -> !(holders.value() instanceof Literal))
+                .map(this::values);
         String body = values.orElseGet(() -> scope(bind.body()));
         lets.keySet().retainAll(outer.keySet());
         bind.variables().forEach(names::remove); // none of them had a name before: nothing is bound twice on a way down
@@ -154,29 +157,9 @@ public final class Printer {
         };
     }
 
-    /** Of a count of the first holders of values, who holds one and then the value, as in {@code up(p) : x(p)}. */
-    private Optional<String> values(Term body) {
-        List<Term> holds = new ArrayList<>(conjuncts(body));
-        if (!(holds.remove(holds.size() - 1) instanceof Apply not)
-                || !not.is(Operator.NOT)
-                || !(not.argument(0) instanceof Bind earlier)) {
-            return Optional.empty();
-        }
-        List<Term> parts = conjuncts(earlier.body());
-        if (parts.size() != holds.size() + 2
-                || !Rewriting.functions(parts.get(0)).equals(Set.of(Function.NUMBER))
-                || !(parts.get(parts.size() - 1) instanceof Apply same)
-                || !same.is(Operator.EQ)) {
-            return Optional.empty();
-        }
-        return same.arguments().stream()
-                .filter(side -> !side.free().contains(earlier.variable()))
-                .findFirst()
-                .map(value -> (holds.isEmpty() ? "" : scope(Terms.and(holds)) + " : ") + scope(value));
-    }
-
-    private static List<Term> conjuncts(Term formula) {
-        return formula instanceof Apply all && all.is(Operator.AND) ? all.arguments() : List.of(formula);
+    /** Who holds a value and then the value, as in {@code up(p) : x(p)}. */
+    private String values(Holders holders) {
+        return (holders.holds() == Literal.TRUE ? "" : scope(holders.holds()) + " : ") + scope(holders.value());
     }
 
     private Text application(Apply apply) {

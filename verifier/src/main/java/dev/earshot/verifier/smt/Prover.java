@@ -1,11 +1,11 @@
 package dev.earshot.verifier.smt;
 
-import dev.earshot.verifier.formula.Fingerprint;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.reduction.Choice;

@@ -1,8 +1,8 @@
 package dev.earshot.verifier.store;
 
-import dev.earshot.verifier.formula.Fingerprint;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.smt.Settings;
 import java.nio.file.Path;

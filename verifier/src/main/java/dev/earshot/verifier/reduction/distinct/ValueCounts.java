@@ -1,6 +1,7 @@
 package dev.earshot.verifier.reduction.distinct;
 
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Holders;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;

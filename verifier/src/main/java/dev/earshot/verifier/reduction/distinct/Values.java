@@ -15,6 +15,7 @@ import static dev.earshot.verifier.formula.Terms.or;
 import static dev.earshot.verifier.formula.Terms.sub;
 
 import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Holders;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;

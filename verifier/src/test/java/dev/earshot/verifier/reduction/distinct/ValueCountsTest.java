@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Holders;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
@@ -124,7 +125,7 @@ class ValueCountsTest {
         assertThat(kinds).containsExactly("bounding", "comparing", "naming", "setting");
     }
 
-    /** A lemma for a number that is wrong by one is as good as a lemma that is. */
+    /** The mutants are the same lemmas, said of a number that is too large or too small. */
     @Test
     void every_lemma_is_caught_if_it_is_off_by_one() {
         Term size = apply(number(0));

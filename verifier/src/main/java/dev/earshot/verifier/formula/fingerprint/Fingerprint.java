@@ -1,5 +1,16 @@
-package dev.earshot.verifier.formula;
+package dev.earshot.verifier.formula.fingerprint;
 
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Shape;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Symbol;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,16 +1,5 @@
-package dev.earshot.verifier.reduction.distinct;
+package dev.earshot.verifier.formula;
 
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Binder;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,17 +17,19 @@ import java.util.stream.Stream;
  * @param holds whether the process is one of them
  * @param value its value
  */
-record Holders(Var process, Term holds, Term value) {
-    Term holds(Term q) {
+public record Holders(Var process, Term holds, Term value) {
+    /** Whether q is one of them. */
+    public Term holds(Term q) {
         return Rewriting.substitute(holds, process, q);
     }
 
-    Term value(Term q) {
+    /** The value of q. */
+    public Term value(Term q) {
         return Rewriting.substitute(value, process, q);
     }
 
     /** The same with other free variables replaced. */
-    Holders with(Map<Var, Term> arguments) {
+    public Holders with(Map<Var, Term> arguments) {
         Var fresh = process.renewed();
         Map<Var, Term> all = new HashMap<>(arguments);
         all.put(process, fresh);
@@ -51,7 +42,7 @@ record Holders(Var process, Term holds, Term value) {
      *
      * @param canonical gives one term for all that differ in their bound variables only
      */
-    static Optional<Holders> counted(Term term, UnaryOperator<Term> canonical) {
+    public static Optional<Holders> counted(Term term, UnaryOperator<Term> canonical) {
         if (!(term instanceof Bind count) || !count.is(Binder.COUNT)) {
             return Optional.empty();
         }

@@ -1,8 +1,18 @@
-package dev.earshot.verifier.formula;
+package dev.earshot.verifier.formula.fingerprint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
