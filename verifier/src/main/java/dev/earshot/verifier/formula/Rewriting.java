@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Memoised traversals: each shared part of a term is visited once. */
@@ -148,6 +149,13 @@ public final class Rewriting {
             }
         });
         return functions;
+    }
+
+    /** Whether the test holds of the term, or of one of its parts. */
+    public static boolean contains(Term term, Predicate<Term> test) {
+        boolean[] found = {false};
+        visit(term, part -> found[0] |= test.test(part));
+        return found[0];
     }
 
     /** Visits each distinct subterm once, in pre-order. */

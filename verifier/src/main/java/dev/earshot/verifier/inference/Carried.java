@@ -57,15 +57,12 @@ final class Carried {
     }
 
     private boolean computes(Term term) {
-        boolean[] computes = {false};
-        Rewriting.visit(term, part -> {
-            if (part instanceof Apply apply
-                    && !apply.is(Operator.ITE)
-                    && apply.arguments().stream().anyMatch(this::isInput)) {
-                computes[0] |=
-                        apply.sort() != Sort.BOOL || !apply.arguments().stream().allMatch(this::isInput);
-            }
-        });
-        return computes[0];
+        return Rewriting.contains(
+                term,
+                part -> part instanceof Apply apply
+                        && !apply.is(Operator.ITE)
+                        && apply.arguments().stream().anyMatch(this::isInput)
+                        && (apply.sort() != Sort.BOOL
+                                || !apply.arguments().stream().allMatch(this::isInput)));
     }
 }

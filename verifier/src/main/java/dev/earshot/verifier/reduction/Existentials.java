@@ -63,9 +63,7 @@ final class Existentials {
     }
 
     private static boolean hasBinder(Term term) {
-        boolean[] found = {false};
-        Rewriting.visit(term, part -> found[0] |= part instanceof Bind);
-        return found[0];
+        return Rewriting.contains(term, Bind.class::isInstance);
     }
 
     /** Replaces the largest values of a process by variables; truth values only if asked to. */

@@ -117,9 +117,7 @@ final class GlobalMeanings {
     }
 
     private static boolean uses(Term term, Operator operator) {
-        boolean[] found = {false};
-        Rewriting.visit(term, part -> found[0] |= part instanceof Apply apply && apply.is(operator));
-        return found[0];
+        return Rewriting.contains(term, part -> part instanceof Apply apply && apply.is(operator));
     }
 
     /** The values that a term has at the processes, if it has one there. */
