@@ -42,7 +42,8 @@ final class Decoding {
         if (raw == Optional.class) {
             return isTagged(json, "None")
                     ? Optional.empty()
-                    : Optional.of(value(tagged(json, "Some"), raw.getTypeParameters()[0], inner));
+                    : Optional.of(Optional.ofNullable(value(tagged(json, "Some"), raw.getTypeParameters()[0], inner))
+                            .orElseThrow(() -> expect.failed(json, "an option holds None, which is no value")));
         }
         if (!raw.isPrimitive() && isTagged(json, "None")) {
             return null;

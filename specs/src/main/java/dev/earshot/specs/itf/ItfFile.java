@@ -221,7 +221,9 @@ public final class ItfFile {
         List<Object> values = new ArrayList<>();
         for (Json input : inputs) {
             try {
-                values.add(Inputs.withoutNull(input(input, algorithm.inputs())));
+                Object value = input(input, algorithm.inputs());
+                algorithm.inputs().requireNoNull(value);
+                values.add(value);
             } catch (IllegalArgumentException e) {
                 throw expect.failed(input, e.getMessage());
             }

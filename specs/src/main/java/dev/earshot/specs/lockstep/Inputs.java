@@ -42,7 +42,8 @@ public final class Inputs {
     /** Whether inputs can be generated. */
     public boolean isKnown() {
         try {
-            return !domain(1, 1).isEmpty();
+            // a constructor may leave a null in the first
+            return !domain(1, 1).isEmpty() || !domain(2, 1).isEmpty();
         } catch (IllegalArgumentException e) {
             return false;
         }
@@ -142,15 +143,17 @@ public final class Inputs {
     }
 
     /**
-     * The same input.
+     * Refuses an input that proofs exclude.
      *
-     * @throws IllegalArgumentException if one of its records holds null, which proofs exclude
+     * @throws IllegalArgumentException if it is null, unless inputs are {@code Void}, or one of its records holds null
      */
-    public static Object withoutNull(Object input) {
+    public void requireNoNull(Object input) {
+        if (input == null && type != Void.class) {
+            throw new IllegalArgumentException("an input is missing; nothing is claimed of such runs");
+        }
         if (Content.holdsNull(input)) {
             throw new IllegalArgumentException("the input " + StateFields.show(input)
                     + " holds null; nothing is claimed of such runs, so use an Optional");
         }
-        return input;
     }
 }

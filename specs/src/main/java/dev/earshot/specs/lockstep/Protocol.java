@@ -408,13 +408,13 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      */
     public void requireGiven(List<?> inputs) {
         for (int p = 0; p < inputs.size(); p++) {
-            Inputs.withoutNull(inputs.get(p));
             boolean missing = inputs.get(p) == null && this.inputs.type() != Void.class;
             if (missing || Content.namesBeyond(inputs.get(p), inputs.size())) {
                 throw new IllegalArgumentException("the input of " + Pid.of(p) + ", " + StateFields.show(inputs.get(p))
                         + ", is " + (missing ? "missing" : "about a process outside p0..p" + (inputs.size() - 1))
                         + "; nothing is claimed of such runs");
             }
+            this.inputs.requireNoNull(inputs.get(p));
         }
         givenBrokenBy(inputs).ifPresent(broken -> {
             throw new IllegalArgumentException("the inputs "

@@ -10,16 +10,23 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.itf.ItfFile;
+import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Inputs that are records, and counts that are added up. */
 class BallotsTest {
+    private static final String NONE = "{\"tag\":\"None\",\"value\":{\"#tup\":[]}}";
+
     enum Vote {
         YES,
         NO,
@@ -79,15 +86,33 @@ class BallotsTest {
                         + " runs, so use an Optional");
     }
 
+    private static String written(Protocol<?> protocol, Object input) {
+        Schedule schedule =
+                new Schedule(protocol.type().getName(), Map.of(), List.of(input), List.of(), List.of(), List.of());
+        return ItfWriter.write(protocol, schedule);
+    }
+
+    @Test
+    void a_file_whose_input_is_or_holds_null_is_not_replayed() {
+        Protocol<Voter> protocol = Protocol.of(Voter::new, spec -> {});
+        String whole = written(protocol, new Ballot(Vote.NO, PidSet.empty()));
+        String missing = whole.replaceFirst("\"inputs\": \\[.*\\]", "\"inputs\": [" + NONE + "]");
+        String holding = whole.replaceFirst("\"vote\":\"NO\"", "\"vote\":" + NONE);
+
+        assertThatThrownBy(() -> ItfFile.parse("run", missing).decode(protocol))
+                .hasMessageContaining("an input is missing");
+        assertThatThrownBy(() -> ItfFile.parse("run", holding).decode(protocol)).hasMessageContaining("holds null");
+    }
+
     record Lossy(Integer number) {
         Lossy {
             number = number == 1 ? null : number;
         }
     }
 
-    static final class Losing extends DecidingProcess<Lossy, Integer> {
+    static final class Losing extends DecidingProcess<Optional<Lossy>, Integer> {
         @Override
-        protected void init(Lossy input) {}
+        protected void init(Optional<Lossy> input) {}
 
         @Override
         protected List<Round<?>> rounds() {
@@ -103,7 +128,17 @@ class BallotsTest {
 
     @Test
     void no_input_is_made_up_in_which_a_constructor_leaves_a_null() {
-        assertThat(Protocol.of(Losing::new, spec -> {}).inputs().domain(3)).containsExactly(new Lossy(0), new Lossy(2));
+        assertThat(Protocol.of(Losing::new, spec -> {}).inputs().domain(3))
+                .containsExactly(Optional.empty(), Optional.of(new Lossy(0)), Optional.of(new Lossy(2)));
+    }
+
+    @Test
+    void a_file_whose_option_holds_none_is_malformed() {
+        Protocol<Losing> protocol = Protocol.of(Losing::new, spec -> {});
+        String file = written(protocol, Optional.of(new Lossy(0))).replaceFirst("\\{\"number\":\\{[^}]*}}", NONE);
+
+        assertThatThrownBy(() -> ItfFile.parse("run", file).decode(protocol))
+                .hasMessageEndingWith("an option holds None, which is no value");
     }
 
     @Test
