@@ -36,6 +36,9 @@ public final class ValuesNeeded {
     /** Records multiply the values of their components; the default stops at so many inputs. */
     private static final int MOST_INPUTS = 100;
 
+    /** Up to this number each is tried, since a claim may be false of one number only. */
+    private static final int ONE_BY_ONE = 8;
+
     private final Inputs inputs;
     private final int n;
     private final int needed;
@@ -58,21 +61,34 @@ public final class ValuesNeeded {
     /** The number to use where none is asked for. */
     public int usual() {
         int values = USUAL;
-        while (values < needed && inputs.domain(values + 1, n).size() <= Math.max(MOST_INPUTS, needed)) {
+        int most = Math.max(MOST_INPUTS, needed);
+        while (values < needed && size(values) <= most && size(values + 1) > 0 && size(values + 1) <= most) {
             values++;
         }
         return values;
     }
 
-    /** Says that so many values are too few; empty if they are not, or the type of inputs has no more. */
+    /** Says that so many values are too few; empty if they are not, or the type of inputs has no more than with two. */
     public Optional<String> note(int values) {
-        boolean areTooFew = needed > Math.max(USUAL, values)
-                && inputs.domain(values, n).size()
-                        < inputs.domain(values + 1, n).size();
-        return areTooFew
-                ? Optional.of("a claim asks whether there are " + needed + " different values, which " + values
-                        + " inputs may make trivial; try --values " + needed)
+        if (needed <= USUAL || size(USUAL) <= MOST_INPUTS && size(2 * USUAL) <= size(USUAL)) {
+            return Optional.empty();
+        }
+        String asked = "a claim asks whether there are " + needed + " different values, which ";
+        if (values < needed) {
+            return Optional.of(asked + values + " inputs may make trivial; try --values " + needed);
+        }
+        return size(values) < needed
+                ? Optional.of(asked + "the " + size(values) + " inputs that can be made up may make trivial")
                 : Optional.empty();
+    }
+
+    /** How many inputs are made of so many values; none if a constructor rejects one. */
+    private int size(int values) {
+        try {
+            return inputs.domain(values, n).size();
+        } catch (IllegalArgumentException e) {
+            return 0;
+        }
     }
 
     private static <P extends RoundProcess<?, ?>> int needed(Protocol<P> protocol, int n, Set<String> names) {
@@ -104,11 +120,16 @@ public final class ValuesNeeded {
         return least.values().stream().reduce(USUAL, Math::max);
     }
 
-    /** A number of values for which the claim says another thing than for one less, found by bisection. */
+    /** A number of values for which the claim says another thing than for one less. Large ones are bisected. */
     private static OptionalInt turning(Object claim, Lockstep<?> run) {
         Optional<Boolean> usual = answer(claim, run, USUAL);
-        int low = USUAL;
+        int low = Math.min(run.n(), ONE_BY_ONE);
         int high = run.n();
+        for (int values = USUAL + 1; values <= low; values++) {
+            if (!usual.equals(answer(claim, run, values))) {
+                return OptionalInt.of(values);
+            }
+        }
         if (usual.equals(answer(claim, run, high))) {
             return OptionalInt.empty();
         }
