@@ -165,7 +165,7 @@ class EIGByzAmongFiveTest {
         return run.build();
     }
 
-    /** The decisions of the code, where each process hears what its leaves say. It must send its leaves too. */
+    /** The decisions of the code, where each process hears what its leaves say. A tree of zeros is lost instead. The code must send its leaves too. */
     private static List<Integer> executed(Structure leaves) {
         List<Integer> inputs = IntStream.range(0, N)
                 .mapToObj(p -> tree(leaves, Pid.of(p), List.of(), 0, List.of()).value())
@@ -173,18 +173,21 @@ class EIGByzAmongFiveTest {
         Lockstep<EIGByz> run = Lockstep.start(Protocol.of(() -> new EIGByz(F), spec -> {}), inputs);
         for (int round = 0; round <= F; round++) {
             run.send();
+            HeardOfSets sets = HeardOfSets.complete(N);
             List<HeardOfSets.Altered> altered = new ArrayList<>();
             for (Pid p : PidSet.all(N)) {
                 for (Pid q : PidSet.all(N)) {
                     Tree sent = tree(leaves, q, List.of(), round, List.of());
                     Tree heard = tree(leaves, p, List.of(), round, List.of(q));
                     assertThat(run.sent(q, p).orElseThrow()).isEqualTo(sent);
-                    if (!heard.equals(sent)) {
+                    if (!heard.toString().contains("1")) {
+                        sets = sets.with(p, sets.of(p).without(q));
+                    } else if (!heard.equals(sent)) {
                         altered.add(new HeardOfSets.Altered(p, q, heard));
                     }
                 }
             }
-            run.step(HeardOfSets.complete(N).altering(altered));
+            run.step(sets.altering(altered));
         }
         return run.now().processes().stream().map(p -> p.decision()).toList();
     }

@@ -99,6 +99,25 @@ class BudgetTest {
         });
     }
 
+    /** There are few steps, but a claim that names processes is tried on each under all 120 renamings. */
+    @Test
+    void steps_under_other_names_count_too() {
+        ExplorationOptions options = ExplorationOptions.of(5)
+                .withThreads(1)
+                .withValues(1)
+                .withRounds(1)
+                .withBudget(new ExplorationOptions.Budget(Long.MAX_VALUE, Long.MAX_VALUE, Optional.empty(), 10_000));
+        Protocol<Counter> naming = Protocol.of(
+                () -> new Counter(),
+                spec -> spec.step(
+                        "some position counts",
+                        (before, after) -> after.exists(p -> p.position() >= 0 && after.forAll(q -> q.heard >= 0))));
+
+        assertThat(Explorer.explore(naming, options))
+                .isInstanceOfSatisfying(
+                        Exploration.Exhausted.class, it -> assertThat(it.why()).isEqualTo("more than 10000 steps"));
+    }
+
     /** Counts for ever, alone: all that grows are the states of single processes. */
     static final class Alone extends Adversaries.OfNumbers {
         String text = "";

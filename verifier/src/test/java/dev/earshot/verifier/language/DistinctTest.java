@@ -176,7 +176,7 @@ class DistinctTest {
         return CodeFacts.of(protocol, List.of(counts), List.of()).namesProcesses();
     }
 
-    /** Takes the greatest value if fewer than k are not heard of. */
+    /** Keeps the greatest value, and decides it in the first round if fewer than k are not heard of. */
     static final class Greatest extends DecidingProcess<Integer, Integer> {
         @Parameter("how many values are allowed")
         final int k;
@@ -205,8 +205,9 @@ class DistinctTest {
 
             @Override
             public void update(Mailbox<Integer> in) {
+                x = in.isEmpty() ? x : in.max();
                 if (round() == 0 && !in.isEmpty() && n() - in.size() < k) {
-                    decide(in.max());
+                    decide(x);
                 }
             }
         }
@@ -252,58 +253,22 @@ class DistinctTest {
                 .hasToString("distinct{p : 0 < x(p) : x(p)} < n");
     }
 
-    /** Two rounds of which one has fewer than k crashes. No claim counts those that have crashed after the second. */
-    static final class Twice extends DecidingProcess<Integer, Integer> {
-        @Parameter("how many values are allowed")
-        final int k;
-
-        int x;
-
-        Twice(int k) {
-            this.k = k;
-        }
-
-        @Override
-        protected void init(Integer input) {
-            x = input;
-        }
-
-        @Override
-        protected List<Round<?>> rounds() {
-            return List.of(new Hear());
-        }
-
-        final class Hear extends Round<Integer> {
-            @Override
-            public void send(Outbox<Integer> out) {
-                out.broadcast(x);
-            }
-
-            @Override
-            public void update(Mailbox<Integer> in) {
-                x = in.isEmpty() ? x : in.max();
-            }
-        }
-
-        static final class Claims implements Specification<Twice> {
-            @Override
-            public void specify(Spec<Twice> spec) {
-                spec.constrain("k", p -> p.k >= 1 && 2 * p.k <= p.n());
-                spec.assume(PerRound.synchronousCrash(p -> 2 * p.k - 1));
-                spec.invariant("bound", g -> g.forAll(p -> g.count(q -> !g.alive(q)) < 2 * p.k));
-                spec.invariant(
-                        "first",
-                        g -> g.round() == 0
-                                || g.forAll(p -> g.count(q -> !g.alive(q)) >= p.k || g.distinct(q -> q.x) <= p.k));
-                spec.invariant("second", g -> g.round() < 2 || g.forAll(p -> g.distinct(q -> q.x) <= p.k));
-            }
-        }
+    /** Of two rounds one has fewer than k crashes. No claim counts those that have crashed after the second. */
+    private static void twoRounds(Spec<Greatest> spec) {
+        spec.constrain("k", p -> p.k >= 1 && 2 * p.k <= p.n());
+        spec.assume(PerRound.synchronousCrash(p -> 2 * p.k - 1));
+        spec.invariant("bound", g -> g.forAll(p -> g.count(q -> !g.alive(q)) < 2 * p.k));
+        spec.invariant(
+                "first",
+                g -> g.round() == 0 || g.forAll(p -> g.count(q -> !g.alive(q)) >= p.k || g.distinct(q -> q.x) <= p.k));
+        spec.invariant("second", g -> g.round() < 2 || g.forAll(p -> g.distinct(q -> q.x) <= p.k));
     }
 
     @Test
     @Tag("heavy")
     void values_are_bounded_by_the_processes_outside_two_sets() {
-        assertThat(verdicts(Protocol.of(() -> new Twice(1)))).contains("PROVED for all n with: k second");
+        assertThat(verdicts(Protocol.of(() -> new Greatest(1), DistinctTest::twoRounds)))
+                .contains("PROVED for all n with: k second");
     }
 
     private static List<String> verdicts(Protocol<?> protocol) {
