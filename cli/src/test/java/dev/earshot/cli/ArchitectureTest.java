@@ -54,7 +54,8 @@ class ArchitectureTest {
     static final ArchRule no_other_library_is_seen = classes()
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("java..", "dev.earshot..", "picocli..", "com.fasterxml.jackson.core..");
+            .resideInAnyPackage(
+                    "java..", "org.jspecify..", "dev.earshot..", "picocli..", "com.fasterxml.jackson.core..");
 
     @ArchTest
     static final ArchRule only_the_process_exits_and_sees_the_streams_of_the_process = noClasses()

@@ -122,6 +122,7 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "java..",
+                    "org.jspecify..",
                     "dev.earshot.specs..",
                     "dev.earshot.runtime..",
                     "akka..",

@@ -44,15 +44,15 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("dev.earshot.specs.itf")
             .should()
-            .onlyDependOnClassesThat(resideInAnyPackage("dev.earshot.specs..", "java.."));
+            .onlyDependOnClassesThat(resideInAnyPackage("dev.earshot.specs..", "java..", "org.jspecify.."));
 
     @ArchTest
     static final ArchRule the_file_format_knows_nothing_else_foreign = classes()
             .that()
             .resideInAPackage("dev.earshot.specs.itf")
             .should()
-            .onlyDependOnClassesThat(
-                    resideInAnyPackage("dev.earshot.specs..", "java..", "com.fasterxml.jackson.core.."));
+            .onlyDependOnClassesThat(resideInAnyPackage(
+                    "dev.earshot.specs..", "java..", "org.jspecify..", "com.fasterxml.jackson.core.."));
 
     @ArchTest
     static final ArchRule nothing_prints =

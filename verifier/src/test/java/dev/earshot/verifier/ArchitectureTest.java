@@ -38,7 +38,7 @@ class ArchitectureTest {
             .resideInAPackage("dev.earshot.verifier.formula")
             .should()
             .dependOnClassesThat()
-            .resideOutsideOfPackages("dev.earshot.verifier.formula", "java..");
+            .resideOutsideOfPackages("dev.earshot.verifier.formula", "java..", "org.jspecify..");
 
     @ArchTest
     static final ArchRule graphs_know_nothing_of_algorithms = classes()
@@ -46,7 +46,7 @@ class ArchitectureTest {
             .resideInAPackage("dev.earshot.verifier.graph")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.earshot.verifier.graph", "java..");
+            .resideInAnyPackage("dev.earshot.verifier.graph", "java..", "org.jspecify..");
 
     @ArchTest
     static final ArchRule the_reduction_knows_only_the_logic = noClasses()
@@ -54,7 +54,8 @@ class ArchitectureTest {
             .resideInAPackage("dev.earshot.verifier.reduction..")
             .should()
             .dependOnClassesThat()
-            .resideOutsideOfPackages("dev.earshot.verifier.reduction..", "dev.earshot.verifier.formula..", "java..");
+            .resideOutsideOfPackages(
+                    "dev.earshot.verifier.reduction..", "dev.earshot.verifier.formula..", "java..", "org.jspecify..");
 
     @ArchTest
     static final ArchRule the_solver_knows_only_logic_and_reduction = noClasses()
@@ -67,7 +68,8 @@ class ArchitectureTest {
                     "dev.earshot.verifier.reduction",
                     "dev.earshot.verifier.formula..",
                     "com.microsoft.z3..",
-                    "java..");
+                    "java..",
+                    "org.jspecify..");
 
     @ArchTest
     static final ArchRule z3_is_seen_by_one_package_only = noClasses()
@@ -115,7 +117,8 @@ class ArchitectureTest {
                     "dev.earshot.verifier",
                     "dev.earshot.specs..",
                     "com.fasterxml.jackson..",
-                    "java..");
+                    "java..",
+                    "org.jspecify..");
 
     @ArchTest
     static final ArchRule transition_systems_know_only_the_logic = noClasses()
@@ -123,7 +126,8 @@ class ArchitectureTest {
             .resideInAPackage("dev.earshot.verifier.transition")
             .should()
             .dependOnClassesThat()
-            .resideOutsideOfPackages("dev.earshot.verifier.transition", "dev.earshot.verifier.formula..", "java..");
+            .resideOutsideOfPackages(
+                    "dev.earshot.verifier.transition", "dev.earshot.verifier.formula..", "java..", "org.jspecify..");
 
     @ArchTest
     static final ArchRule validation_does_not_know_how_code_is_read = noClasses()
