@@ -1,0 +1,57 @@
+package dev.earshot.specs.types;
+
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
+import java.lang.reflect.Field;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.TypeVariable;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Resolves the types that a process class declares or inherits: of its fields, input, output and messages. */
+public final class Scope {
+    private final Map<TypeVariable<?>, ValueType> bindings;
+
+    private Scope(Class<?> type, Map<TypeVariable<?>, ValueType> known) {
+        bindings = new HashMap<>(known);
+        for (Class<?> c = type; c != null; c = c.getSuperclass()) {
+            if (c.getGenericSuperclass() instanceof ParameterizedType generic) {
+                bindings.putAll(ValueType.of(generic, bindings).bindings());
+            }
+        }
+    }
+
+    /** The scope of a process class whose own type variables stay open. */
+    public static Scope of(Class<?> process) {
+        return new Scope(process, Map.of());
+    }
+
+    /** The scope of a process class whose own type variables all stand for these values. */
+    public static Scope of(Class<?> process, Class<?> values) {
+        Map<TypeVariable<?>, ValueType> own = new HashMap<>();
+        for (TypeVariable<?> variable : process.getTypeParameters()) {
+            own.put(variable, ValueType.of(values));
+        }
+        return new Scope(process, own);
+    }
+
+    /** The type of a field of the process. */
+    public ValueType field(Field field) {
+        return ValueType.of(field.getGenericType(), bindings);
+    }
+
+    /** The type of inputs. */
+    public ValueType input() {
+        return ValueType.of(RoundProcess.class.getTypeParameters()[0], bindings);
+    }
+
+    /** The type of outputs. */
+    public ValueType output() {
+        return ValueType.of(RoundProcess.class.getTypeParameters()[1], bindings);
+    }
+
+    /** The type of the messages of a round of the process. */
+    public ValueType message(Class<?> round) {
+        return ValueType.of(Round.class.getTypeParameters()[0], new Scope(round, bindings).bindings);
+    }
+}
