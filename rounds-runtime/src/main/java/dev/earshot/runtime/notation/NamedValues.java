@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  */
 public record NamedValues(String name, List<String> values) {
     private static final Pattern FORM = Pattern.compile("([A-Za-z][A-Za-z-]*)\\s*(?:\\((.*)\\))?");
-    private static final Pattern SPAN = Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,9})?)(ns|us|ms|s|m)");
+    private static final Pattern SPAN =
+            Pattern.compile("([0-9]{1,12}(?:\\.[0-9]{1,9})?|\\.[0-9]{1,9})(ns|us|ms|s|m|h)");
 
     /** Parses the text as a call; any other text becomes a name without values. */
     public static NamedValues of(String text) {
@@ -62,24 +63,17 @@ public record NamedValues(String name, List<String> values) {
     }
 
     /**
-     * A time such as {@code 5ms} or {@code 1.5s}.
+     * A time such as {@code 5ms}, {@code 1.5s} or {@code 20 ms}.
      *
      * @throws IllegalArgumentException if it is not one
      */
     public static Duration span(String text) {
-        Matcher span = SPAN.matcher(text);
+        Matcher span = SPAN.matcher(Spelling.canonical(text));
         if (!span.matches()) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a time: a number and ns, us, ms, s or m, as in 20ms");
         }
-        double unit = switch (span.group(2)) {
-            case "ns" -> 1;
-            case "us" -> 1e3;
-            case "ms" -> 1e6;
-            case "s" -> 1e9;
-            default -> 60e9;
-        };
-        return Duration.ofNanos(Math.round(Double.parseDouble(span.group(1)) * unit));
+        return Duration.ofNanos(Math.round(Double.parseDouble(span.group(1)) * Spelling.nanos(span.group(2))));
     }
 
     /**
@@ -88,20 +82,20 @@ public record NamedValues(String name, List<String> values) {
      * @throws IllegalArgumentException if it does not even begin like a time, or is not one
      */
     public static Duration plain(String text) {
-        if (!text.isEmpty() && Character.isDigit(text.charAt(0))) {
+        if (!text.isEmpty() && (Character.isDigit(text.charAt(0)) || text.charAt(0) == '.')) {
             return span(text);
         }
         throw new IllegalArgumentException("there is no such form");
     }
 
     /**
-     * A number.
+     * A number, or a percentage as a fraction.
      *
      * @throws IllegalArgumentException if it is not one
      */
     public static double number(String text) {
         try {
-            double value = Double.parseDouble(text);
+            double value = Double.parseDouble(Spelling.canonical(text));
             if (!Double.isNaN(value) && !Double.isInfinite(value)) {
                 return value;
             }

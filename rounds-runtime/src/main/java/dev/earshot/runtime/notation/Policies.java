@@ -37,6 +37,10 @@ public final class Policies {
 
     /** How long rounds stay open, in one of the forms of {@link #TIMEOUTS}. */
     public static TimeoutPolicy timeout(String text) {
+        return Spelling.parse(text, Policies::scheduled);
+    }
+
+    private static TimeoutPolicy scheduled(String text) {
         NamedValues call = NamedValues.of(text);
         return switch (call.name() + "/" + call.values().size()) {
             case "fixed/1" -> TimeoutPolicy.fixed(call.span(0, "timeout"));
