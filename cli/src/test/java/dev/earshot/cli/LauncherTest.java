@@ -3,6 +3,7 @@ package dev.earshot.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,9 +12,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher script, with a Maven and a Java that only write down how they were called. */
 class LauncherTest {
@@ -54,6 +59,8 @@ class LauncherTest {
                 for argument; do
                   case $argument in -XX:ArchiveClassesAtExit=*) : >"${argument#*=}"; exit ;; esac
                 done
+                echo "$1" >>java.calls
+                [ "$1" != --dry-run ] || exit 0
                 echo "$@" | sed 's/.*-jar/-jar/'
                 exit 7
                 """);
@@ -85,7 +92,8 @@ class LauncherTest {
         builder.command().addAll(List.of(args));
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
         builder.environment().put("MVN", folder.resolve("mvn").toString());
-        builder.environment().remove("EARSHOT_JAVA_OPTS");
+        List.of("EARSHOT_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
+                .forEach(builder.environment()::remove);
         builder.environment().putAll(environment);
         return builder.directory(folder.toFile()).redirectErrorStream(true).start();
     }
@@ -218,5 +226,97 @@ class LauncherTest {
         java("1.8.0_402");
         assertThat(launch("list").text()).contains("is Java 8; ");
         assertThat(builds()).isZero();
+    }
+
+    /** The Java of this test, and a jar without classes of its own that starts {@link Echo}. */
+    private void realJava() throws IOException {
+        script(folder.resolve("jdk/bin/java"), """
+                case $1 in -XX:ArchiveClassesAtExit=*) : >"${1#*=}"; exit ;; esac
+                exec '%s/bin/java' "$@"
+                """.formatted(System.getProperty("java.home")));
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Main-Class", Echo.class.getName());
+        manifest.getMainAttributes()
+                .putValue(
+                        "Class-Path",
+                        Echo.class
+                                .getProtectionDomain()
+                                .getCodeSource()
+                                .getLocation()
+                                .toString());
+        Path jar = Files.createDirectories(clone.resolve("cli/target")).resolve("earshot-cli.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+    }
+
+    /** Prints its process and its input, and exits as a refuted claim does. */
+    static final class Echo {
+        public static void main(String[] args) throws IOException {
+            System.out.println("pid " + ProcessHandle.current().pid());
+            System.in.transferTo(System.out);
+            System.exit(1);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EARSHOT_JAVA_OPTS, -Dnothing, UseSerialGC += true",
+        "EARSHOT_JAVA_OPTS, -Xmx512m, MaxNewSize += 67108864",
+        "EARSHOT_JAVA_OPTS, -XX:+UseG1GC, UseG1GC += true",
+        "JAVA_TOOL_OPTIONS, -XX:+UseParallelGC, UseParallelGC += true",
+        "JDK_JAVA_OPTIONS, \"-XX:+UseG1GC\", UseG1GC += true",
+        "EARSHOT_JAVA_OPTS, -XX:TieredStopAtLevel=4, TieredStopAtLevel += 4",
+        "JAVA_TOOL_OPTIONS, -XX:TieredStopAtLevel=4, TieredStopAtLevel += 4",
+        "EARSHOT_JAVA_OPTS, -Xmn16m, MaxNewSize += 16777216",
+        "EARSHOT_JAVA_OPTS, -Xmx32m, MaxHeapSize += 33554432"
+    })
+    void the_options_of_the_user_win_and_the_jvm_keeps_the_process_its_input_and_its_exit_code(
+            String variable, String option, String flag) throws Exception {
+        realJava();
+
+        Process process = start(Map.of(variable, option + " -XX:+PrintFlagsFinal"), "verify");
+        try (OutputStream input = process.getOutputStream()) {
+            input.write("typed\n".getBytes(StandardCharsets.UTF_8));
+        }
+        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertThat(text)
+                .containsPattern(flag)
+                .doesNotContain("[warning]")
+                .endsWith("pid " + process.pid() + "\ntyped\n");
+        assertThat(process.waitFor()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "EARSHOT_JAVA_OPTS, -Xmx1k",
+        "EARSHOT_JAVA_OPTS, Xmx1g",
+        "JAVA_TOOL_OPTIONS, -XX:+NoSuchFlag",
+        "JDK_JAVA_OPTIONS, -XX:+UseG1GC -XX:+UseParallelGC"
+    })
+    void a_jvm_that_cannot_start_is_bad_input(String variable, String options) throws Exception {
+        realJava();
+
+        Launched launched = launch(Map.of(variable, options), "list");
+
+        assertThat(launched.text()).contains("\nerror: '" + folder.resolve("jdk/bin/java") + "' cannot start Earshot");
+        assertThat(launched.exit()).isEqualTo(3);
+    }
+
+    @Test
+    void a_java_that_fails_without_any_option_is_bad_input() throws Exception {
+        script(folder.resolve("jdk/bin/java"), "echo 'Error: could not open jvm.cfg'\nexit 1\n");
+
+        Launched launched = launch("list");
+
+        assertThat(launched.text()).contains("could not open jvm.cfg\nerror: ");
+        assertThat(launched.exit()).isEqualTo(3);
+    }
+
+    @Test
+    void the_usual_start_starts_one_jvm() throws Exception {
+        launch("list");
+
+        assertThat(Files.readAllLines(folder.resolve("java.calls"))).hasSize(1);
     }
 }
