@@ -3,6 +3,7 @@ package dev.earshot.cli;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.ProtocolException;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,9 +16,55 @@ public final class Main {
     public static void main(String[] args) {
         // numbers are written alike everywhere
         Locale.setDefault(Locale.ROOT);
+        Thread.setDefaultUncaughtExceptionHandler(new Uncaught(Thread.currentThread()));
         Console console = Console.ofProcess(System.getenv());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> refuseOthers(console), "earshot-exit"));
         System.exit(Shell.run(console, args));
+    }
+
+    /**
+     * What nobody caught. Left to Java, it would end the main thread with exit code 1, that of a refuted claim, and the
+     * command would wait for ever for another thread that ran out of memory.
+     */
+    private static final class Uncaught implements Thread.UncaughtExceptionHandler {
+        private final Thread main;
+        private final byte[] outOfMemory = (OutOfMemory.ERROR + "\n").getBytes(StandardCharsets.UTF_8);
+        private final int badInput = Exit.BAD_INPUT.code();
+
+        /** Released first, so that there is room to report. */
+        private byte[] reserve = new byte[1 << 18];
+
+        Uncaught(Thread main) {
+            this.main = main;
+        }
+
+        @Override
+        public synchronized void uncaughtException(Thread thread, Throwable e) {
+            if (OutOfMemory.caused(e)) {
+                reserve = null;
+                System.err.write(outOfMemory, 0, outOfMemory.length);
+                exit(badInput);
+            } else if (thread == main && e instanceof LinkageError) {
+                System.err.println("error: Earshot cannot start: " + e + "; remove cli/target, and build it again");
+                exit(badInput);
+            } else {
+                System.err.print("Exception in thread \"" + thread.getName() + "\" ");
+                e.printStackTrace();
+                if (thread == main) {
+                    exit(Exit.INTERNAL_ERROR.code());
+                }
+            }
+        }
+
+        /** Shutdown hooks may wait for the thread that failed, so they are not run; child processes are ended here. */
+        private static void exit(int code) {
+            try {
+                System.err.flush();
+                ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+            } finally {
+                Runtime.getRuntime().halt(code);
+            }
+        }
     }
 
     /** If other code ends the process, its exit code is not an answer. */

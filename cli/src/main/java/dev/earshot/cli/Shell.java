@@ -58,6 +58,10 @@ public final class Shell {
                 | UnsupportedPlatformException e) {
             return refuse(console, e.getMessage());
         } catch (Throwable e) {
+            if (OutOfMemory.caused(e)) {
+                console.err().println(OutOfMemory.ERROR);
+                return Exit.BAD_INPUT.code();
+            }
             Throwable thrown = ClassPath.original(e);
             String message = ProtocolException.message(thrown);
             return ClassPath.culprit(thrown)
