@@ -2,12 +2,17 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PlatformTest {
     @TempDir
@@ -32,7 +37,8 @@ class PlatformTest {
         assertThat(said)
                 .isEqualTo("error: the solver, Z3 4.14.1, cannot be loaded on " + System.getProperty("os.name")
                         + " riscv64: Unsupported CPU architecture: riscv64; proving takes Linux on amd64 or aarch64 with"
-                        + " glibc, macOS on amd64 or aarch64, or Windows on amd64 or x86; exploring, sampling and running"
+                        + " glibc 2.34 and libstdc++ with GLIBCXX_3.4.30 (3.4.29 on aarch64) or newer,"
+                        + " macOS on amd64 or aarch64, or Windows on amd64 or x86; exploring, sampling and running"
                         + " take Java only\n");
         assertThat(process.waitFor()).isEqualTo(3);
     }
@@ -40,5 +46,27 @@ class PlatformTest {
     @Test
     void what_needs_no_solver_works_there() throws Exception {
         assertThat(onRiscV("explore", "OneThirdRule", "--n", "2").waitFor()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"amd64, 30", "aarch64, 29"})
+    void the_versions_that_the_refusal_names_are_the_newest_that_the_solver_is_linked_with(String processor, int cxx)
+            throws IOException {
+        String library;
+        try (InputStream in = getClass().getResourceAsStream("/com/microsoft/z3/linux/" + processor + "/libz3.so")) {
+            library = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        }
+
+        assertThat(newest(library, "GLIBC_2.")).isEqualTo(34);
+        assertThat(newest(library, "GLIBCXX_3.4.")).isEqualTo(cxx);
+    }
+
+    private static int newest(String library, String prefix) {
+        return Pattern.compile(Pattern.quote(prefix) + "([0-9]+)")
+                .matcher(library)
+                .results()
+                .mapToInt(found -> Integer.parseInt(found.group(1)))
+                .max()
+                .orElseThrow();
     }
 }
