@@ -63,7 +63,8 @@ public final class NewCommand implements Command {
                         + "  algorithm  " + folder.resolve(source("main", PROTOCOL)) + "\n"
                         + "  test       " + folder.resolve(source("test", PROTOCOL + "Test")) + "\n"
                         + "  next:      mvn -DskipTests install   in the clone of Earshot, once\n"
-                        + "             mvn verify                in " + folder + "\n");
+                        + "             mvn verify                in " + folder + "\n"
+                        + "  on GitHub: the workflow needs Earshot as a submodule in the folder earshot\n");
         console.out().flush();
         return Exit.HOLDS;
     }
