@@ -1,9 +1,11 @@
 package dev.earshot.verifier.resolution;
 
 import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -23,21 +25,26 @@ final class Agreement {
         if (Members.isPackagePrivate(resolved) || !done.add(new Asked(receiver, resolved))) {
             return selected;
         }
-        Method own = own(receiver, selected);
-        if (own != null && !Members.isPrivate(own) && !own.equals(selected)) {
+        MethodHandleInfo own = own(receiver, selected);
+        if (own != null
+                && !Modifier.isPrivate(own.getModifiers())
+                && own.getDeclaringClass() != selected.getDeclaringClass()) {
             throw new AssertionError("a call of " + resolved + " on " + receiver + " was taken to run " + selected
                     + ", but the virtual machine runs " + own);
         }
         return selected;
     }
 
-    /** What the virtual machine finds in the class by name and type; null if it does not tell. */
-    private static Method own(Class<?> receiver, Method selected) {
+    /**
+     * What the virtual machine finds in the class by name and type; null if it does not tell. It is not turned into a
+     * {@link Method}, since reflection ignores the return type and would take a bridge method for its target.
+     */
+    private static MethodHandleInfo own(Class<?> receiver, Method selected) {
         try {
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(receiver, MethodHandles.lookup());
             MethodType type = MethodType.methodType(selected.getReturnType(), selected.getParameterTypes());
             MethodHandle handle = lookup.findSpecial(receiver, selected.getName(), type, receiver);
-            return lookup.revealDirect(handle).reflectAs(Method.class, lookup);
+            return lookup.revealDirect(handle);
         } catch (IllegalAccessException | NoSuchMethodException | IllegalArgumentException e) {
             return null;
         }
