@@ -42,6 +42,7 @@ public final class Machine {
     private final Function<Method, Optional<Meaning>> meanings;
     private boolean outputClaimed;
     private final Map<ClassFiles.Code, Region> regions = new HashMap<>();
+    private final CallStack calls = new CallStack();
     private int numbers;
     /** The senders of messages, by how deep inside lambdas and loops. */
     private final List<Var> senders = new ArrayList<>();
@@ -91,16 +92,17 @@ public final class Machine {
      * @return null for void
      */
     public Val call(ClassFiles.Code code, List<Val> arguments, Map<Object, Val> heap, Path path, Site caller) {
-        if (caller != null && caller.isIn(code)) {
-            throw new Unreadable(
-                    "recursion: " + code.name() + " calls itself; each round is a bounded computation",
-                    code.method().name);
-        }
         if (caller != null && caller.depth() > DEEPEST) {
             throw new Unreadable("more than " + DEEPEST + " calls inside each other", code.method().name);
         }
         outputClaimed |= target.kind == Target.Kind.CLAIM && isOutput(code);
-        Val result = new Activation(this, code, caller, path).run(arguments, heap);
+        calls.enter(code, arguments);
+        Val result;
+        try {
+            result = new Activation(this, code, caller, path).run(arguments, heap);
+        } finally {
+            calls.leave();
+        }
         if (caller != null) {
             target.called(code, arguments, result);
         }
