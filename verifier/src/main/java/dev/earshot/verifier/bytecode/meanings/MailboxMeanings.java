@@ -290,9 +290,12 @@ final class MailboxMeanings {
         if (datum instanceof Datum.Atom atom && Sort.isOrdered(atom.term().sort())) {
             return atom;
         }
+        String instead = call.name().equals("smallestMostOften")
+                ? "let the round send one"
+                : call.name().equals("maxBy") ? "let the second key be one" : "give it a function that reads one";
         throw new Unreadable(
                 call.name() + " compares " + Describe.kind(datum)
-                        + "; only numbers, enums and values have an order here: give it a function that reads one",
+                        + "; only numbers, enums and values have an order here: " + instead,
                 call.name());
     }
 
