@@ -24,12 +24,14 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligation.Kind;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.validation.JavaValues;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -119,7 +121,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
 
     private Execution execute(Obligation obligation, StructureReader decoding, Structure structure) {
         Map<String, Integer> parameters = new LinkedHashMap<>();
-        system.parameters().forEach(it -> parameters.put(it.name(), decoding.parameter(it)));
+        system.parameters().forEach(it -> parameters.put(Vocabulary.fieldOf(it), decoding.parameter(it)));
         if (decoding.phase() >= Limits.ROUNDS / system.rounds().size()
                 || parameters.values().stream().anyMatch(value -> Math.abs((long) value) > Limits.PARAMETER)) {
             return new Execution.Undefined("the counterexample found among " + decoding.n()
@@ -160,7 +162,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         boolean initial = obligation.kind() == Kind.INITIAL;
         RoundRelation relation = system.rounds().get(obligation.round());
         int round = initial ? 0 : decoding.phase() * system.rounds().size() + obligation.round();
-        boolean steps = !initial && obligation.kind() != Kind.FOLLOWS && !isAboutState(obligation);
+        boolean steps =
+                assumesRound(obligation) || !initial && obligation.kind() != Kind.FOLLOWS && !isAboutState(obligation);
         Schedule schedule = new Schedule(
                 protocol.type().getName(),
                 parameters,
@@ -175,12 +178,18 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     /** Whether it is about the code of a constraint, an assumption or a condition, which is not run here. */
     private static boolean isAboutCondition(Obligation obligation) {
         return obligation.kind() == Kind.DEFINED
-                && Stream.of("constraint", "given", "assumption", "enforced", "condition", "start")
+                && Stream.of("constraint", "given", "assumption", "enforced", "condition")
                         .anyMatch(kind -> obligation.name().startsWith(kind + " \""));
     }
 
+    /** Whether its hypotheses say what the round does, as those for the code of a step claim do. */
+    private boolean assumesRound(Obligation obligation) {
+        return obligation.consistent().contains(new Premises(system).relationOf(obligation.round()));
+    }
+
     private static boolean isAboutState(Obligation obligation) {
-        boolean ofClaim = obligation.name().startsWith("claim ");
+        boolean ofClaim =
+                obligation.name().startsWith("claim ") || obligation.name().startsWith("start \"");
         boolean ofOutput = obligation.name().startsWith(Obligations.OUTPUT + " ");
         return obligation.kind() == Kind.DEFINED && (ofClaim || ofOutput);
     }

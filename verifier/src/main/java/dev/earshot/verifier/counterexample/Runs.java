@@ -184,7 +184,7 @@ public final class Runs {
     public Schedule schedule(Class<? extends RoundProcess<?, ?>> type, Structure run, int rounds) {
         StructureReader initially = new StructureReader(system, at(run, 0));
         Map<String, Integer> parameters = new LinkedHashMap<>();
-        system.parameters().forEach(it -> parameters.put(it.name(), initially.parameter(it)));
+        system.parameters().forEach(it -> parameters.put(Vocabulary.fieldOf(it), initially.parameter(it)));
         List<HeardOfSets> heard = new ArrayList<>();
         List<RecordedCoins.Toss> coins = new ArrayList<>(initially.initialCoins());
         for (int round = 0; round < rounds; round++) {

@@ -29,7 +29,25 @@ public final class Vocabulary {
     /** Names that fields and parameters of an algorithm do not get. */
     public static final Set<String> TAKEN = Set.of("n", "ho", "sho", "alive", "coord", "phase", "input", "self", "in");
 
+    /** Qualifies a parameter whose name another symbol has. No other name starts with a keyword. */
+    private static final String QUALIFIER = "this.";
+
     private Vocabulary() {}
+
+    /**
+     * The symbol of a parameter.
+     *
+     * @param isTaken whether another symbol has the name of the field
+     */
+    public static Function parameter(String field, boolean isTaken) {
+        return Function.of(isTaken ? QUALIFIER + field : field, List.of(), Sort.INT, Role.PARAMETER);
+    }
+
+    /** The name of the field that the symbol of a parameter stands for. */
+    public static String fieldOf(Function parameter) {
+        String name = parameter.name();
+        return name.startsWith(QUALIFIER) ? name.substring(QUALIFIER.length()) : name;
+    }
 
     /** {@code ho(p, q)}. */
     public static Term heard(Term p, Term q) {

@@ -12,14 +12,13 @@ import dev.earshot.verifier.bytecode.values.Gathering;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.StateVariable;
+import dev.earshot.verifier.transition.Vocabulary;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -75,8 +74,9 @@ public final class Model {
             tellParameters(process.getSuperclass());
             for (Field field : process.getDeclaredFields()) {
                 if (field.isAnnotationPresent(Parameter.class)) {
-                    String name = layouts.unused(field.getName());
-                    parameters.put(field, Function.of(name, List.of(), Sort.INT, Role.PARAMETER));
+                    String name = field.getName();
+                    parameters.put(
+                            field, Vocabulary.parameter(name, !unused(name).equals(name)));
                 }
             }
         }
