@@ -1,10 +1,9 @@
 package dev.earshot.runtime.codec;
 
-import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import java.lang.reflect.TypeVariable;
+import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.ValueType;
 import java.util.Arrays;
-import java.util.Map;
 
 /**
  * Writes and reads values of one type, by what the type declares. Thread-safe.
@@ -24,31 +23,27 @@ public final class Codec<T> {
      * @throws dev.earshot.specs.ProtocolException if its values cannot be written; so do the other factories
      */
     public static <T> Codec<T> of(Class<T> type) {
-        return new Codec<>(new ValueCodecs(false).of(DeclaredType.of(type)));
+        return new Codec<>(new ValueCodecs(false).of(ValueType.of(type)));
     }
 
     /** The codec of the inputs of an algorithm whose type parameter, if it has one, stands for these values. */
     public static Codec<Object> ofInputs(Protocol<?> protocol, Class<?> values) {
-        return ofArgument(protocol, values, 0, false);
+        return new Codec<>(
+                new ValueCodecs(false).of(Scope.of(protocol.type(), values).input()));
     }
 
     /** The codec of its results. */
     public static Codec<Object> ofOutputs(Protocol<?> protocol, Class<?> values) {
-        return ofArgument(protocol, values, 1, true);
-    }
-
-    private static Codec<Object> ofArgument(Protocol<?> protocol, Class<?> values, int index, boolean nulls) {
-        DeclaredType type =
-                DeclaredType.bindings(protocol, values).get(RoundProcess.class.getTypeParameters()[index]);
-        return new Codec<>(new ValueCodecs(nulls).of(type));
+        return new Codec<>(
+                new ValueCodecs(true).of(Scope.of(protocol.type(), values).output()));
     }
 
     /** The codec of its states: the values of its fields in their order, which may be null. */
     public static Codec<Object[]> ofStates(Protocol<?> protocol, Class<?> values) {
-        Map<TypeVariable<?>, DeclaredType> bindings = DeclaredType.bindings(protocol, values);
+        Scope scope = Scope.of(protocol.type(), values);
         ValueCodecs codecs = new ValueCodecs(true);
         return new Codec<>(new State(protocol.fields().fields().stream()
-                .map(field -> codecs.of(DeclaredType.of(field.getGenericType(), bindings)))
+                .map(field -> codecs.of(scope.field(field)))
                 .toArray(ValueCodec[]::new)));
     }
 

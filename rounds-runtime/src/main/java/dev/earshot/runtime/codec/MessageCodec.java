@@ -1,12 +1,8 @@
 package dev.earshot.runtime.codec;
 
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.Round;
-import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import java.lang.reflect.TypeVariable;
-import java.util.HashMap;
-import java.util.Map;
+import dev.earshot.specs.types.Scope;
 
 /**
  * Writes and reads the messages and results of one algorithm. The message types that its rounds declare determine the
@@ -27,16 +23,12 @@ public final class MessageCodec {
      * @throws ProtocolException if a type is declared whose values cannot be written
      */
     public static MessageCodec of(Protocol<?> protocol, Class<?> values) {
-        Map<TypeVariable<?>, DeclaredType> bindings = DeclaredType.bindings(protocol, values);
+        Scope scope = Scope.of(protocol.type(), values);
         ValueCodecs codecs = new ValueCodecs(false);
-        ValueCodec[] rounds = new ValueCodec[protocol.rounds().size()];
-        for (int i = 0; i < rounds.length; i++) {
-            Map<TypeVariable<?>, DeclaredType> ofRound = new HashMap<>(bindings);
-            DeclaredType.inherited(protocol.rounds().get(i), Round.class, ofRound);
-            rounds[i] = codecs.of(ofRound.get(Round.class.getTypeParameters()[0]));
-        }
-        return new MessageCodec(
-                rounds, codecs.of(bindings.get(RoundProcess.class.getTypeParameters()[1])));
+        ValueCodec[] rounds = protocol.rounds().stream()
+                .map(round -> codecs.of(scope.message(round)))
+                .toArray(ValueCodec[]::new);
+        return new MessageCodec(rounds, codecs.of(scope.output()));
     }
 
     /** The same, with integers for a type parameter, as {@link dev.earshot.specs.lockstep.Inputs} has it. */

@@ -5,10 +5,9 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Content;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.TypeVariable;
+import dev.earshot.specs.types.Place;
+import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.ValueType;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +23,7 @@ import java.util.function.ToLongFunction;
 
 /** Makes codecs of types: numbers, strings, enums, processes, options, lists, records, and sealed types of these. */
 final class ValueCodecs {
-    private final Map<DeclaredType, ValueCodec> made = new HashMap<>();
+    private final Map<ValueType, ValueCodec> made = new HashMap<>();
     private final boolean nulls;
 
     /** @param nulls whether a value, or a part of one, may be null */
@@ -37,7 +36,12 @@ final class ValueCodecs {
      *
      * @throws ProtocolException if its values cannot be written
      */
-    ValueCodec of(DeclaredType type) {
+    ValueCodec of(ValueType type) {
+        return of(Place.of(type));
+    }
+
+    private ValueCodec of(Place place) {
+        ValueType type = place.type();
         ValueCodec known = made.get(type);
         if (known != null) {
             return known;
@@ -45,7 +49,7 @@ final class ValueCodecs {
         // a type may be recursive
         Later later = new Later();
         made.put(type, later);
-        later.codec = nulls && !type.raw().isPrimitive() ? new Nullable(make(type)) : make(type);
+        later.codec = nulls && !type.raw().isPrimitive() ? new Nullable(make(place)) : make(place);
         made.put(type, later.codec);
         return later.codec;
     }
@@ -64,92 +68,66 @@ final class ValueCodecs {
         }
     }
 
-    private ValueCodec make(DeclaredType type) {
-        Class<?> raw = type.raw();
-        if (raw == int.class || raw == Integer.class) {
-            return number(Integer.MIN_VALUE, Integer.MAX_VALUE, Integer.class::cast, it -> (int) it);
+    private ValueCodec make(Place place) {
+        ValueType type = place.type();
+        if (type.isRaw()) {
+            throw new ProtocolException(type + place.where()
+                    + " is used without its type arguments, so that it is not known what is sent; give them");
         }
-        if (raw == long.class || raw == Long.class) {
-            return number(Long.MIN_VALUE, Long.MAX_VALUE, Long.class::cast, it -> it);
+        if (place.expands()) {
+            throw new ProtocolException("values of " + type + place.where() + " cannot be written as bytes, since the"
+                    + " type holds itself with ever larger arguments; let it hold itself with the same ones");
         }
-        if (raw == short.class || raw == Short.class) {
-            return number(Short.MIN_VALUE, Short.MAX_VALUE, Short.class::cast, it -> (short) it);
-        }
-        if (raw == byte.class || raw == Byte.class) {
-            return number(Byte.MIN_VALUE, Byte.MAX_VALUE, Byte.class::cast, it -> (byte) it);
-        }
-        if (raw == char.class || raw == Character.class) {
-            return number(0, Character.MAX_VALUE, it -> (char) it, it -> (char) it);
-        }
-        if (raw == boolean.class || raw == Boolean.class) {
-            return number(0, 1, it -> (boolean) it ? 1 : 0, it -> it == 1);
-        }
-        if (raw == Pid.class) {
-            return number(0, Integer.MAX_VALUE, it -> ((Pid) it).index(), it -> Pid.of((int) it));
-        }
-        if (raw == double.class || raw == Double.class) {
-            return new Bits(it -> Double.doubleToRawLongBits((double) it), Double::longBitsToDouble);
-        }
-        if (raw == float.class || raw == Float.class) {
-            return new Bits(it -> Float.floatToRawIntBits((float) it), it -> Float.intBitsToFloat((int) it));
-        }
-        if (raw == Void.class) {
-            return number(0, 0, it -> 0, it -> null);
-        }
-        if (raw == BigInteger.class) {
-            return new Raw(
-                    it -> ((BigInteger) it).toByteArray(), it -> it.length == 0 ? BigInteger.ZERO : new BigInteger(it));
-        }
-        if (raw == Bytes.class) {
-            return new Raw(it -> ((Bytes) it).toArray(), Bytes::of);
-        }
-        if (raw == String.class) {
-            return new Text();
-        }
-        return composed(type);
+        ValueCodec[] parts = place.parts().stream().map(this::of).toArray(ValueCodec[]::new);
+        return switch (type.kind()) {
+            case INT -> number(Integer.MIN_VALUE, Integer.MAX_VALUE, Integer.class::cast, it -> (int) it);
+            case LONG -> number(Long.MIN_VALUE, Long.MAX_VALUE, Long.class::cast, it -> it);
+            case SHORT -> number(Short.MIN_VALUE, Short.MAX_VALUE, Short.class::cast, it -> (short) it);
+            case BYTE -> number(Byte.MIN_VALUE, Byte.MAX_VALUE, Byte.class::cast, it -> (byte) it);
+            case CHAR -> number(0, Character.MAX_VALUE, it -> (char) it, it -> (char) it);
+            case BOOLEAN -> number(0, 1, it -> (boolean) it ? 1 : 0, it -> it == 1);
+            case PID -> number(0, Integer.MAX_VALUE, it -> ((Pid) it).index(), it -> Pid.of((int) it));
+            case DOUBLE -> new Bits(it -> Double.doubleToRawLongBits((double) it), Double::longBitsToDouble);
+            case FLOAT -> new Bits(it -> Float.floatToRawIntBits((float) it), it -> Float.intBitsToFloat((int) it));
+            case VOID -> number(0, 0, it -> 0, it -> null);
+            case BIG_INTEGER ->
+                new Raw(
+                        it -> ((BigInteger) it).toByteArray(),
+                        it -> it.length == 0 ? BigInteger.ZERO : new BigInteger(it));
+            case STRING -> new Text();
+            case ENUM -> {
+                Object[] constants = type.constants().toArray();
+                yield number(0, constants.length - 1L, it -> ((Enum<?>) it).ordinal(), it -> constants[(int) it]);
+            }
+            case OPTIONAL -> new Option(parts[0]);
+            case LIST -> new Many(parts[0]);
+            case MAP -> new Pairs(parts[0], parts[1]);
+            case PID_MAP ->
+                new Listed(
+                        new Many(parts[0]),
+                        map -> ((PidMap<?>) map).values(),
+                        list -> PidMap.of(list.size(), q -> list.get(q.index())));
+            case PID_SET ->
+                new Listed(
+                        new Many(new Bits(Long.class::cast, it -> it)),
+                        ValueCodecs::words,
+                        list -> PidSet.ofWords(
+                                list.stream().mapToLong(Long.class::cast).toArray()));
+            case RECORD -> new Product(RecordClass.of(type.raw()), parts, nulls);
+            case SEALED -> new Sum(type.permitted().stream().map(ValueType::raw).toArray(Class<?>[]::new), parts);
+            case VARIABLE ->
+                throw new ProtocolException("it is not known what values " + type + place.where() + " has");
+            case OTHER -> other(place);
+        };
     }
 
-    private ValueCodec composed(DeclaredType type) {
-        Class<?> raw = type.raw();
-        if (raw.isEnum()) {
-            Object[] constants = raw.getEnumConstants();
-            return number(0, constants.length - 1L, it -> ((Enum<?>) it).ordinal(), it -> constants[(int) it]);
-        }
-        if (raw == Optional.class) {
-            return new Option(of(type.arguments().get(0)));
-        }
-        if (raw == List.class) {
-            return new Many(of(type.arguments().get(0)));
-        }
-        if (raw == Map.class) {
-            return new Pairs(of(type.arguments().get(0)), of(type.arguments().get(1)));
-        }
-        if (raw == PidMap.class) {
-            return new Listed(
-                    new Many(of(type.arguments().get(0))),
-                    map -> ((PidMap<?>) map).values(),
-                    list -> PidMap.of(list.size(), q -> list.get(q.index())));
-        }
-        if (raw == PidSet.class) {
-            return new Listed(
-                    new Many(new Bits(Long.class::cast, it -> it)),
-                    ValueCodecs::words,
-                    list -> PidSet.ofWords(
-                            list.stream().mapToLong(Long.class::cast).toArray()));
-        }
-        if (raw.isRecord()) {
-            return record(type);
-        }
-        if (raw.isSealed()) {
-            Class<?>[] permitted = raw.getPermittedSubclasses();
-            return new Sum(
-                    permitted,
-                    Arrays.stream(permitted)
-                            .map(each -> of(type.permitted(each)))
-                            .toArray(ValueCodec[]::new));
+    private static ValueCodec other(Place place) {
+        if (place.type().raw() == Bytes.class) {
+            return new Raw(it -> ((Bytes) it).toArray(), Bytes::of);
         }
         throw new ProtocolException(
-                "values of " + type + " cannot be written as bytes; messages are records, enums, sealed"
+                "values of " + place.type() + place.where()
+                        + " cannot be written as bytes; messages are records, enums, sealed"
                         + " interfaces of these, boxed numbers, strings, Optional and List, and a type parameter stands for one of them");
     }
 
@@ -321,6 +299,10 @@ final class ValueCodecs {
             while (!permitted[i].isInstance(value)) {
                 i++;
             }
+            if (i > 0xff) {
+                throw new ProtocolException("values of " + permitted[i].getName() + " cannot be written as bytes, since"
+                        + " its sealed type permits 256 classes before it; group them in sealed interfaces");
+            }
             out.writeByte(i);
             codecs[i].write(value, out);
         }
@@ -334,44 +316,16 @@ final class ValueCodecs {
         }
     }
 
-    private ValueCodec record(DeclaredType type) {
-        Map<TypeVariable<?>, DeclaredType> bindings = type.bindings();
-        RecordComponent[] components = type.raw().getRecordComponents();
-        Field[] fields = new Field[components.length];
-        ValueCodec[] codecs = new ValueCodec[components.length];
-        Class<?>[] types = new Class<?>[components.length];
-        try {
-            for (int i = 0; i < components.length; i++) {
-                fields[i] = type.raw().getDeclaredField(components[i].getName());
-                fields[i].setAccessible(true);
-                types[i] = components[i].getType();
-                codecs[i] = of(DeclaredType.of(components[i].getGenericType(), bindings));
-            }
-            Constructor<?> constructor = type.raw().getDeclaredConstructor(types);
-            constructor.setAccessible(true);
-            return new Product(constructor, fields, codecs, nulls);
-        } catch (ReflectiveOperationException e) {
-            throw new AssertionError("a record without its constructor: " + type, e);
-        }
-    }
-
-    /** By its fields: an accessor may give something else than the record holds. */
-    private record Product(Constructor<?> constructor, Field[] fields, ValueCodec[] codecs, boolean nulls)
-            implements ValueCodec {
+    private record Product(RecordClass type, ValueCodec[] codecs, boolean nulls) implements ValueCodec {
         @Override
         public void write(Object value, ByteWriter out) {
             if (codecs.length == 0) {
                 out.writeByte(0);
             }
             for (int i = 0; i < codecs.length; i++) {
-                Object part;
-                try {
-                    part = fields[i].get(value);
-                } catch (IllegalAccessException e) {
-                    throw new AssertionError(e);
-                }
+                Object part = type.get(value, i);
                 if (part == null && !nulls) {
-                    throw new ProtocolException(constructor.getName() + "." + fields[i].getName()
+                    throw new ProtocolException(value.getClass().getName() + "." + type.name(i)
                             + "() gives null in a message; send an Optional, or a value"
                             + " that says there is nothing");
                 }
@@ -391,17 +345,9 @@ final class ValueCodecs {
             }
             in.leave();
             try {
-                Object made = constructor.newInstance(parts);
-                for (int i = 0; i < parts.length; i++) {
-                    Object held = fields[i].get(made);
-                    if (held != parts[i] && Content.differ(held, parts[i])) {
-                        throw new MalformedException(
-                                constructor + " changes the " + fields[i].getName() + " that it is given");
-                    }
-                }
-                return made;
-            } catch (ReflectiveOperationException e) {
-                throw new MalformedException(constructor + " refuses what it is given", e);
+                return type.makeExactly(parts, (held, given) -> held != given && Content.differ(held, given));
+            } catch (RecordClass.Rejected e) {
+                throw new MalformedException(e.getMessage(), e.getCause());
             }
         }
     }

@@ -146,7 +146,7 @@ class MessageCodecTest {
 
         assertThatThrownBy(() -> CODEC.read(0, new ByteReader(bytes)))
                 .isInstanceOf(MalformedException.class)
-                .hasMessageEndingWith("Picky(int) refuses what it is given");
+                .hasMessage("the constructor of Picky refuses what it is given");
     }
 
     @Test

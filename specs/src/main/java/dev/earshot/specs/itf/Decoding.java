@@ -2,19 +2,16 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
-import dev.earshot.specs.PidSet;
-import dev.earshot.specs.lockstep.TypeArguments;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
+import dev.earshot.specs.lockstep.Content;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
-import java.math.BigInteger;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Reads the values of state fields back from ITF expressions, given their types; the inverse of {@link Encoding}. A
@@ -29,40 +26,61 @@ final class Decoding {
         this.n = n;
     }
 
-    /** The value of the type that the expression denotes. */
     Object value(Json json, Type declared, Map<TypeVariable<?>, Type> bindings) {
-        Type type = TypeArguments.resolved(declared, bindings);
-        Class<?> raw = type instanceof ParameterizedType generic
-                ? (Class<?>) generic.getRawType()
-                : type instanceof Class<?> known ? known : Object.class;
-        Map<TypeVariable<?>, Type> inner = new HashMap<>(bindings);
-        if (type instanceof ParameterizedType generic) {
-            TypeArguments.add(generic, inner);
+        return value(json, Scope.resolve(declared, bindings));
+    }
+
+    /** The value of the type that the expression denotes. */
+    Object value(Json json, ValueType type) {
+        if (isNone(json, type)) {
+            return type.kind() == Kind.OPTIONAL ? Optional.empty() : null;
         }
-        if (raw == Optional.class) {
-            return isTagged(json, "None")
-                    ? Optional.empty()
-                    : Optional.of(Optional.ofNullable(value(tagged(json, "Some"), raw.getTypeParameters()[0], inner))
-                            .orElseThrow(() -> expect.failed(json, "an option holds None, which is no value")));
+        return switch (type.kind()) {
+            case BOOLEAN -> expect.bool(json, "a truth value");
+            case BYTE -> (byte) expect.integer(json, "a byte", Byte.MIN_VALUE, Byte.MAX_VALUE);
+            case SHORT -> (short) expect.integer(json, "a short", Short.MIN_VALUE, Short.MAX_VALUE);
+            case INT -> expect.integer(json, "an int", Integer.MIN_VALUE, Integer.MAX_VALUE);
+            case LONG -> expect.integer(json, "a long", Long.MIN_VALUE, Long.MAX_VALUE);
+            case BIG_INTEGER -> expect.bigInteger(json, "an integer");
+            case FLOAT -> (float) expect.real(json);
+            case DOUBLE -> expect.real(json);
+            case CHAR -> character(json, type);
+            case STRING -> expect.string(json, "a text");
+            case PID -> expect.pid(json, n);
+            case PID_SET -> expect.pidSet(json, n);
+            case ENUM -> constant(json, type);
+            case OPTIONAL ->
+                Optional.of(Optional.ofNullable(value(tagged(json, "Some"), type.content()))
+                        .orElseThrow(() -> expect.failed(json, "an option holds None, which is no value")));
+            case PID_MAP -> map(json, type.content());
+            case RECORD -> record(json, type);
+            case SEALED -> alternative(json, type);
+            case VARIABLE -> ofKind(json);
+            case VOID, LIST, MAP, OTHER -> {
+                if (type.raw() != Object.class && type.raw() != Comparable.class) {
+                    throw unreadable(json, type);
+                }
+                yield ofKind(json);
+            }
+        };
+    }
+
+    /** Whether it says null or an empty option. An author's record may have the tag None too, but holds no tuple. */
+    private static boolean isNone(Json json, ValueType type) {
+        if (type.raw().isPrimitive() || !isTagged(json, "None")) {
+            return false;
         }
-        if (!raw.isPrimitive() && isTagged(json, "None")) {
-            return null;
-        }
-        if (raw == PidMap.class) {
-            Map<Pid, Json> entries = expect.map(json, n);
-            expect.allOf(json, entries, n);
-            Type content =
-                    type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
-            return PidMap.of(
-                    n,
-                    q -> Optional.ofNullable(value(entries.get(q), content, bindings))
-                            .orElseThrow(() -> expect.failed(entries.get(q), "no value for " + q + " in a PidMap")));
-        }
-        if (raw.isRecord()) {
-            boolean alternative = Stream.of(raw.getInterfaces()).anyMatch(Class::isSealed);
-            return record(alternative ? tagged(json, raw.getSimpleName()) : json, raw, inner);
-        }
-        return raw.isSealed() && raw.isInterface() ? alternative(json, raw, inner) : plain(json, raw);
+        boolean holdsTuple = ((Json.Record) json).members().get("value") instanceof Json.Record value
+                && value.members().containsKey("#tup");
+        List<ValueType> types = type.kind() == Kind.SEALED ? type.alternatives() : List.of(type);
+        return holdsTuple || types.stream().noneMatch(Decoding::mayHaveTagNone);
+    }
+
+    private static boolean mayHaveTagNone(ValueType type) {
+        return type.kind() == Kind.RECORD
+                && (type.raw().getSimpleName().equals("None")
+                        || type.components().stream()
+                                .anyMatch(each -> each.name().equals("tag")));
     }
 
     private static boolean isTagged(Json json, String tag) {
@@ -78,96 +96,73 @@ final class Decoding {
         return expect.member((Json.Record) json, "value");
     }
 
-    private Object alternative(Json json, Class<?> sealed, Map<TypeVariable<?>, Type> bindings) {
-        for (Class<?> permitted : sealed.getPermittedSubclasses()) {
-            if (permitted.isRecord() ? isTagged(json, permitted.getSimpleName()) : permitted.isSealed()) {
-                Object found = value(json, permitted, bindings);
-                if (found != null) {
-                    return found;
+    private Object map(Json json, ValueType content) {
+        Map<Pid, Json> entries = expect.map(json, n);
+        expect.allOf(json, entries, n);
+        return PidMap.of(
+                n,
+                q -> Optional.ofNullable(value(entries.get(q), content))
+                        .orElseThrow(() -> expect.failed(entries.get(q), "no value for " + q + " in a PidMap")));
+    }
+
+    /** The value of the first alternative that has such a one; several may have the same tag, or be enums. */
+    private Object alternative(Json json, ValueType sealed) {
+        MalformedFileException failure = null;
+        for (ValueType alternative : sealed.alternatives()) {
+            if (alternative.kind() == Kind.ENUM
+                    ? json instanceof Json.Text
+                    : isTagged(json, alternative.raw().getSimpleName())) {
+                try {
+                    return value(json, alternative);
+                } catch (MalformedFileException e) {
+                    failure = failure == null ? e : failure;
                 }
             }
-            if (permitted.isEnum() && json instanceof Json.Text) {
-                return constant(json, permitted);
-            }
         }
-        throw expect.failed(json, json.kind() + " where a " + sealed.getSimpleName() + " was expected");
+        throw failure != null
+                ? failure
+                : expect.failed(json, json.kind() + " where a " + sealed.raw().getSimpleName() + " was expected");
     }
 
-    private Object record(Json json, Class<?> type, Map<TypeVariable<?>, Type> bindings) {
-        Json.Record object = expect.object(json, "a " + type.getSimpleName());
-        RecordComponent[] components = type.getRecordComponents();
-        Class<?>[] types = new Class<?>[components.length];
-        Object[] values = new Object[components.length];
-        for (int i = 0; i < components.length; i++) {
-            types[i] = components[i].getType();
-            values[i] = value(expect.member(object, components[i].getName()), components[i].getGenericType(), bindings);
-        }
+    private Object record(Json json, ValueType type) {
+        String name = type.raw().getSimpleName();
+        Json content = Encoding.isTagged(type.raw()) ? tagged(json, name) : json;
+        Json.Record object = expect.object(content, "a " + name);
+        Object[] parts = type.components().stream()
+                .map(each -> value(expect.member(object, each.name()), each.type()))
+                .toArray();
+        RecordClass records = RecordClass.of(type.raw());
         try {
-            Constructor<?> constructor = type.getDeclaredConstructor(types);
-            constructor.setAccessible(true);
-            return constructor.newInstance(values);
-        } catch (InvocationTargetException e) {
-            throw expect.failed(json, "no " + type.getSimpleName() + " can be made of this: " + e.getCause());
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException("record " + type.getName() + " cannot be made: " + e, e);
+            // a constructor may normalise; one that changes its own results would not give back what was written
+            return records.makeExactly(records.parts(records.make(parts)), Content::differ);
+        } catch (RecordClass.Rejected e) {
+            throw expect.failed(
+                    content,
+                    "no " + name + " can be made of this: " + (e.getCause() == null ? e.getMessage() : e.getCause()));
         }
     }
 
-    private Object constant(Json json, Class<?> type) {
-        String name = expect.string(json, "a " + type.getSimpleName());
-        return Stream.of(type.getEnumConstants())
-                .filter(constant -> ((Enum<?>) constant).name().equals(name))
+    private Object constant(Json json, ValueType type) {
+        String name = expect.string(json, "a " + type.raw().getSimpleName());
+        return type.constants().stream()
+                .filter(constant -> constant.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> expect.failed(json, "\"" + name + "\" is no " + type.getSimpleName()));
+                .orElseThrow(() -> expect.failed(
+                        json, "\"" + name + "\" is no " + type.raw().getSimpleName()));
     }
 
-    private Object plain(Json json, Class<?> type) {
-        if (type.isEnum()) {
-            return constant(json, type);
+    private Object character(Json json, ValueType type) {
+        String text = expect.string(json, "a character");
+        if (text.length() != 1) {
+            throw unreadable(json, type);
         }
-        if (type == boolean.class || type == Boolean.class) {
-            return expect.bool(json, "a truth value");
-        }
-        if (type == int.class || type == Integer.class) {
-            return expect.integer(json, "an int", Integer.MIN_VALUE, Integer.MAX_VALUE);
-        }
-        if (type == long.class || type == Long.class) {
-            return expect.integer(json, "a long", Long.MIN_VALUE, Long.MAX_VALUE);
-        }
-        if (type == short.class || type == Short.class) {
-            return (short) expect.integer(json, "a short", Short.MIN_VALUE, Short.MAX_VALUE);
-        }
-        if (type == byte.class || type == Byte.class) {
-            return (byte) expect.integer(json, "a byte", Byte.MIN_VALUE, Byte.MAX_VALUE);
-        }
-        if (type == BigInteger.class) {
-            return expect.bigInteger(json, "an integer");
-        }
-        if (type == String.class) {
-            return expect.string(json, "a text");
-        }
-        if (type == Pid.class) {
-            return expect.pid(json, n);
-        }
-        if (type == PidSet.class) {
-            return expect.pidSet(json, n);
-        }
-        if (type == char.class || type == Character.class) {
-            String text = expect.string(json, "a character");
-            if (text.length() == 1) {
-                return text.charAt(0);
-            }
-        }
-        if (type == double.class || type == Double.class || type == float.class || type == Float.class) {
-            double value = expect.real(json);
-            return type == double.class || type == Double.class ? (Object) value : (Object) (float) value;
-        }
-        if (type == Object.class || type == Comparable.class) {
-            return ofKind(json);
-        }
-        throw expect.failed(
+        return text.charAt(0);
+    }
+
+    private MalformedFileException unreadable(Json json, ValueType type) {
+        return expect.failed(
                 json,
-                json.kind() + " where a " + type.getSimpleName()
+                json.kind() + " where a " + type.raw().getSimpleName()
                         + " was expected; such values cannot be read from a file");
     }
 

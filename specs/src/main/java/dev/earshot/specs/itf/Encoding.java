@@ -4,9 +4,8 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.StateFields;
-import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
-import java.math.BigInteger;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.RecordClass;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,39 +30,27 @@ final class Encoding {
         if (value == null) {
             return none();
         }
-        if (value instanceof Optional<?> option) {
-            return option.map(it -> tagged("Some", of(it))).orElseGet(Encoding::none);
-        }
-        if (value instanceof Boolean bool) {
-            return new Json.Bool(bool, Json.At.NOWHERE);
-        }
-        if (value instanceof Integer
-                || value instanceof Long
-                || value instanceof Short
-                || value instanceof Byte
-                || value instanceof BigInteger) {
-            return Json.record("#bigint", Json.text(value.toString()));
-        }
-        if (value instanceof Enum<?> constant) {
-            return Json.text(constant.name());
-        }
-        if (value instanceof String || value instanceof Character || value instanceof Pid) {
-            return Json.text(value.toString());
-        }
-        if (value instanceof PidMap<?> map) {
-            return Json.record(
-                    "#map",
-                    Json.array(IntStream.range(0, map.values().size())
-                            .mapToObj(Pid::of)
-                            .map(q -> Json.array(List.of(of(q), of(map.get(q)))))
-                            .toList()));
-        }
-        if (value instanceof PidSet set) {
-            return set(set);
-        }
-        return value instanceof Record record
-                ? record(record)
-                : Json.record("#unserializable", Json.text(StateFields.show(value)));
+        return switch (Kind.of(value.getClass())) {
+            case OPTIONAL ->
+                ((Optional<?>) value).map(it -> tagged("Some", of(it))).orElseGet(Encoding::none);
+            case BOOLEAN -> new Json.Bool((Boolean) value, Json.At.NOWHERE);
+            case BYTE, SHORT, INT, LONG, BIG_INTEGER -> Json.record("#bigint", Json.text(value.toString()));
+            case ENUM -> Json.text(((Enum<?>) value).name());
+            case STRING, CHAR, PID -> Json.text(value.toString());
+            case PID_MAP -> map((PidMap<?>) value);
+            case PID_SET -> set((PidSet) value);
+            case RECORD -> record(value);
+            default -> Json.record("#unserializable", Json.text(StateFields.show(value)));
+        };
+    }
+
+    private static Json map(PidMap<?> map) {
+        return Json.record(
+                "#map",
+                Json.array(IntStream.range(0, map.values().size())
+                        .mapToObj(Pid::of)
+                        .map(q -> Json.array(List.of(of(q), of(map.get(q)))))
+                        .toList()));
     }
 
     private static Json none() {
@@ -83,28 +70,19 @@ final class Encoding {
         return Json.record("#set", Json.array(members));
     }
 
-    private static Json record(Record record) {
+    private static Json record(Object record) {
+        RecordClass type = RecordClass.of(record.getClass());
         Map<String, Json> members = new LinkedHashMap<>();
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
-            members.put(component.getName(), of(read(component, record)));
+        for (int i = 0; i < type.size(); i++) {
+            members.put(type.name(i), of(type.get(record, i)));
         }
         Json plain = Json.record(members);
-        boolean alternative = Stream.of(record.getClass().getInterfaces()).anyMatch(Class::isSealed);
-        return alternative ? tagged(record.getClass().getSimpleName(), plain) : plain;
+        return isTagged(record.getClass()) ? tagged(record.getClass().getSimpleName(), plain) : plain;
     }
 
-    private static Object read(RecordComponent component, Record record) {
-        try {
-            // not the accessor, which may be the author's
-            Field field = record.getClass().getDeclaredField(component.getName());
-            field.setAccessible(true);
-            return field.get(record);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(
-                    "component " + component.getName() + " of "
-                            + record.getClass().getName() + " cannot be read",
-                    e);
-        }
+    /** Whether records of the class are tagged with its name, as the alternatives of a sealed type are. */
+    static boolean isTagged(Class<?> record) {
+        return Stream.of(record.getInterfaces()).anyMatch(Class::isSealed);
     }
 
     /** The expression as text, the same for equal values however they were written. */

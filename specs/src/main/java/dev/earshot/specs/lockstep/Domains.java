@@ -4,20 +4,20 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.RoundProcess;
-import java.lang.reflect.Constructor;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.Place;
+import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Field;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
+import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -32,8 +32,8 @@ public final class Domains {
 
     private static final int MOST_INSIDE = 10;
 
-    /** A type that is inside more others than this is taken to hold itself. */
-    private static final int DEEPEST = 64;
+    /** The size of the largest domain that is listed. */
+    private static final int MOST_LISTED = 1 << 20;
 
     /**
      * What messages of a round can say.
@@ -41,14 +41,14 @@ public final class Domains {
      * @param values different ones
      * @param complete whether there are no others that can be made of the inputs; there are where messages hold whole
      *     numbers that are no inputs, of which only those up to {@link #LARGEST_ALTERED} are taken
-     * @param leaves how messages are altered that hold a {@link PidMap} or others of their own type; these are too many
-     *     to list, so there are no values then
+     * @param leaves how messages are altered that hold a {@link PidMap} or others of their own type, or are too many
+     *     to list for another reason; there are no values then
      */
     public record OfMessages(List<Object> values, boolean complete, Optional<Leaves> leaves) {
         /** A random one in place of this one, perhaps the same. */
         public Object drawn(Object sent, RandomGenerator random) {
             if (leaves.isEmpty()) {
-                return values.get(random.nextInt(values.size()));
+                return values.isEmpty() ? sent : values.get(random.nextInt(values.size()));
             }
             // leaves that are drawn one by one would hardly ever all say the same
             int same = random.nextInt(Integer.MAX_VALUE);
@@ -67,7 +67,7 @@ public final class Domains {
         Object replaced(Object value, IntUnaryOperator choice);
     }
 
-    /** Thrown for a type that holds a map of processes, or itself. */
+    /** Thrown for a type that holds a map of processes or itself, or has too many values to list. */
     private static final class Branching extends IllegalArgumentException {
         private static final long serialVersionUID = 1L;
 
@@ -80,16 +80,16 @@ public final class Domains {
     private final int largest;
     private final List<Object> inputs;
     /** The type of inputs, where it tells them from other values; else null. */
-    private final Type input;
+    private final ValueType input;
     /** What needs the domain, and why. */
     private final String owner;
 
     private final String purpose;
-    private final Map<List<Object>, Leaves> leaves = new HashMap<>();
+    private final Map<ValueType, Leaves> leaves = new HashMap<>();
+    private final Map<ValueType, List<Object>> listed = new HashMap<>();
     private boolean complete = true;
-    private int depth;
 
-    private Domains(int n, List<Object> inputs, int largest, Type input, String owner, String purpose) {
+    private Domains(int n, List<Object> inputs, int largest, ValueType input, String owner, String purpose) {
         this.n = n;
         this.inputs = inputs;
         this.largest = largest;
@@ -107,7 +107,7 @@ public final class Domains {
     public static List<List<Object>> ofFields(
             Protocol<?> protocol, int n, List<Object> inputs, int largest, List<Object[]> initialLocals) {
         List<Field> fields = protocol.fields().fields();
-        Map<TypeVariable<?>, Type> arguments = TypeArguments.of(protocol.type());
+        Scope scope = Scope.of(protocol.type());
         List<List<Object>> domains = new ArrayList<>();
         for (int f = 0; f < fields.size(); f++) {
             Map<Object, Object> values = new LinkedHashMap<>();
@@ -118,7 +118,7 @@ public final class Domains {
             String owner = "field " + field.getName() + " of "
                     + field.getDeclaringClass().getSimpleName() + " holds values";
             new Domains(n, inputs, largest, null, owner, "checking invariants from every state")
-                    .of(field.getGenericType(), arguments)
+                    .of(Place.of(scope.field(field)))
                     .forEach(value -> values.putIfAbsent(Content.key(value), value));
             domains.add(new ArrayList<>(values.values()));
         }
@@ -132,20 +132,20 @@ public final class Domains {
      * @throws IllegalArgumentException if no domain is known for the messages
      */
     public static OfMessages ofMessages(Protocol<?> protocol, int kind, int n, List<Object> inputs) {
-        MessageTypes types = new MessageTypes(protocol);
-        Type input = TypeArguments.of(protocol.type()).get(RoundProcess.class.getTypeParameters()[0]);
+        Scope scope = Scope.of(protocol.type());
+        ValueType input = scope.input();
         String owner = "messages of " + protocol.name() + "." + protocol.roundName(kind) + " are";
         Domains small = new Domains(n, inputs, LARGEST_ALTERED, input, owner, "altering messages");
         Map<Object, Object> values = new LinkedHashMap<>();
-        Type type = types.of(kind);
+        ValueType type = scope.message(protocol.rounds().get(kind));
         try {
-            small.of(type, types.bindings(kind)).forEach(value -> values.putIfAbsent(Content.key(value), value));
+            small.of(Place.of(type)).forEach(value -> values.putIfAbsent(Content.key(value), value));
         } catch (Branching e) {
-            return new OfMessages(List.of(), false, Optional.of(small.leaves(type, types.bindings(kind))));
+            return new OfMessages(List.of(), false, Optional.of(small.leaves(Place.of(type))));
         }
         // a message that is itself a number of the input type counts as an input; a number inside a message does not
-        boolean areNumbers = input instanceof Class<?> known && Number.class.isAssignableFrom(known);
-        boolean isInput = areNumbers && (type == input || types.bindings(kind).get(type) == input);
+        boolean isInput =
+                type.equals(input) && type.kind() != Kind.VARIABLE && Number.class.isAssignableFrom(type.raw());
         return new OfMessages(List.copyOf(values.values()), small.complete || isInput, Optional.empty());
     }
 
@@ -156,227 +156,190 @@ public final class Domains {
      * @param count how many different values a type parameter and a number have
      * @throws IllegalArgumentException if no domain is known for the type
      */
-    static List<Object> ofInputs(Type type, int count, int n) {
-        boolean isNumber = type == Integer.class || type == Long.class;
+    static List<Object> ofInputs(ValueType type, int count, int n) {
+        boolean isNumber = type.kind().isInteger();
         int numbers = isNumber ? count : Math.min(count, MOST_INSIDE);
         List<Object> values =
                 IntStream.range(0, numbers).mapToObj(i -> (Object) i).toList();
         return new Domains(Math.min(n, MOST_INSIDE), values, numbers - 1, null, "inputs are", "making them up")
-                .of(type, Map.of()).stream()
+                .of(Place.of(type)).stream()
                         // a constructor may make a component null
                         .filter(input -> !Content.holdsNull(input))
                         .toList();
     }
 
-    private Leaves leaves(Type type, Map<TypeVariable<?>, Type> bindings) {
-        List<Object> key = List.of(type, bindings);
-        if (!leaves.containsKey(key)) {
+    private Leaves leaves(Place place) {
+        ValueType type = place.type();
+        if (place.expands()) {
+            throw new IllegalArgumentException(noDomain(place));
+        }
+        if (!leaves.containsKey(type)) {
             // for the type inside itself
-            leaves.put(key, (value, choice) -> leaves.get(key).replaced(value, choice));
+            leaves.put(type, (value, choice) -> leaves.get(type).replaced(value, choice));
             try {
-                List<Object> domain = of(type, bindings);
-                leaves.put(key, (value, choice) -> domain.get(choice.applyAsInt(domain.size())));
+                List<Object> domain = of(place);
+                leaves.put(type, (value, choice) -> domain.get(choice.applyAsInt(domain.size())));
             } catch (Branching e) {
-                leaves.put(key, leavesOfParts(type, bindings));
+                leaves.put(type, leavesOfParts(place));
             }
         }
-        return leaves.get(key);
+        return leaves.get(type);
     }
 
-    private Leaves leavesOfParts(Type type, Map<TypeVariable<?>, Type> bindings) {
-        if (type instanceof TypeVariable<?> variable) {
-            return leaves(bindings.get(variable), Map.of());
-        }
-        if (type instanceof ParameterizedType generic) {
-            if (generic.getRawType() != Optional.class && generic.getRawType() != PidMap.class) {
-                return leaves(generic.getRawType(), inner(generic, bindings));
-            }
-            Leaves content = leaves(generic.getActualTypeArguments()[0], bindings);
-            return (value, choice) -> value instanceof PidMap<?> map
-                    ? PidMap.of(map.values().size(), q -> content.replaced(map.get(q), choice))
-                    : ((Optional<?>) value).map(it -> content.replaced(it, choice));
-        }
-        Class<?> raw = (Class<?>) type;
-        if (raw.isRecord()) {
-            return leavesOfRecord(raw, bindings);
-        }
-        if (!raw.isSealed()) {
-            throw new IllegalArgumentException(noDomain(type));
-        }
-        Map<Class<?>, Leaves> kinds = new LinkedHashMap<>();
-        for (Class<?> permitted : raw.getPermittedSubclasses()) {
-            kinds.put(permitted, leaves(permitted, bindings));
-        }
-        return (value, choice) -> kinds.entrySet().stream()
-                .filter(kind -> kind.getKey().isInstance(value))
-                .findFirst()
-                .orElseThrow()
-                .getValue()
-                .replaced(value, choice);
-    }
-
-    private Leaves leavesOfRecord(Class<?> type, Map<TypeVariable<?>, Type> bindings) {
-        Map<Field, Leaves> parts = new LinkedHashMap<>();
-        Constructor<?> constructor;
-        try {
-            constructor = constructor(type);
-            for (RecordComponent component : type.getRecordComponents()) {
-                Field field = type.getDeclaredField(component.getName());
-                field.setAccessible(true);
-                parts.put(field, leaves(component.getGenericType(), bindings));
-            }
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalArgumentException(noDomain(type), e);
-        }
-        return (value, choice) -> {
-            List<Object> others = new ArrayList<>();
-            try {
-                for (Map.Entry<Field, Leaves> part : parts.entrySet()) {
-                    Object held = part.getKey().get(value);
-                    if (held == null) {
-                        throw new ProtocolException(owner + " to be altered, and " + type.getSimpleName() + "."
-                                + part.getKey().getName() + " is null in one; send an Optional");
+    private Leaves leavesOfParts(Place place) {
+        ValueType type = place.type();
+        List<Leaves> parts = place.parts().stream().map(this::leaves).toList();
+        return switch (type.kind()) {
+            case OPTIONAL ->
+                (value, choice) -> ((Optional<?>) value).map(it -> parts.get(0).replaced(it, choice));
+            case PID_MAP ->
+                (value, choice) -> {
+                    PidMap<?> map = (PidMap<?>) value;
+                    return PidMap.of(map.values().size(), q -> parts.get(0).replaced(map.get(q), choice));
+                };
+            case PID_SET ->
+                (value, choice) -> PidMap.of(n, q -> choice.applyAsInt(2) == 1).where(member -> member);
+            case RECORD -> (value, choice) -> replaced(value, parts, choice);
+            case SEALED -> {
+                List<ValueType> permitted = type.permitted();
+                yield (value, choice) -> {
+                    int i = 0;
+                    while (!permitted.get(i).raw().isInstance(value)) {
+                        i++;
                     }
-                    others.add(part.getValue().replaced(held, choice));
-                }
-                return constructor.newInstance(others.toArray());
-            } catch (ReflectiveOperationException e) {
-                // no message holds what the constructor refuses
-                return value;
+                    return parts.get(i).replaced(value, choice);
+                };
             }
+            default -> throw new IllegalArgumentException(noDomain(place));
         };
     }
 
-    private static Constructor<?> constructor(Class<?> type) throws NoSuchMethodException {
-        Constructor<?> constructor = type.getDeclaredConstructor(Arrays.stream(type.getRecordComponents())
-                .map(RecordComponent::getType)
-                .toArray(Class<?>[]::new));
-        constructor.setAccessible(true);
-        return constructor;
-    }
-
-    private List<Object> of(Type type, Map<TypeVariable<?>, Type> bindings) {
-        if (type == PidMap.class || depth > DEEPEST) {
-            throw new Branching(noDomain(type));
+    private Object replaced(Object record, List<Leaves> components, IntUnaryOperator choice) {
+        RecordClass type = RecordClass.of(record.getClass());
+        Object[] parts = type.parts(record);
+        for (int i = 0; i < parts.length; i++) {
+            if (parts[i] == null) {
+                throw new ProtocolException(owner + " to be altered, and "
+                        + record.getClass().getSimpleName() + "." + type.name(i) + " is null in one; send an Optional");
+            }
+            parts[i] = components.get(i).replaced(parts[i], choice);
         }
-        depth++;
         try {
-            return listed(type, bindings);
-        } finally {
-            depth--;
+            return type.make(parts);
+        } catch (RecordClass.Rejected e) {
+            // no message holds what the constructor refuses
+            return record;
         }
     }
 
-    private List<Object> listed(Type type, Map<TypeVariable<?>, Type> bindings) {
-        if (type instanceof TypeVariable<?> variable) {
-            if (bindings.containsKey(variable)) {
-                return of(bindings.get(variable), Map.of());
+    private List<Object> of(Place place) {
+        if (!listed.containsKey(place.type())) {
+            Optional<Place> endless = place.recursion();
+            if (endless.isPresent()) {
+                throw new Branching(noDomain(endless.get()));
             }
-            return input == null || variable.equals(input) ? inputs : unknown(type);
+            listed.put(place.type(), listed(place));
         }
-        if (type instanceof ParameterizedType generic) {
-            Class<?> raw = (Class<?>) generic.getRawType();
-            if (raw == Optional.class) {
-                List<Object> values = new ArrayList<>();
-                values.add(Optional.empty());
-                of(generic.getActualTypeArguments()[0], bindings).forEach(it -> values.add(Optional.of(it)));
-                return values;
-            }
-            return of(raw, inner(generic, bindings));
-        }
-        return type instanceof Class<?> known ? ofClass(known, bindings) : unknown(type);
+        return listed.get(place.type());
     }
 
-    /** What the type parameters of a class stand for inside it. */
-    private static Map<TypeVariable<?>, Type> inner(ParameterizedType generic, Map<TypeVariable<?>, Type> bindings) {
-        Class<?> raw = (Class<?>) generic.getRawType();
-        Map<TypeVariable<?>, Type> inner = new HashMap<>();
-        for (int i = 0; i < raw.getTypeParameters().length; i++) {
-            Type argument = generic.getActualTypeArguments()[i];
-            inner.put(
-                    raw.getTypeParameters()[i],
-                    argument instanceof TypeVariable<?> it && bindings.containsKey(it) ? bindings.get(it) : argument);
-        }
-        return inner;
+    private List<Object> listed(Place place) {
+        ValueType type = place.type();
+        return switch (type.kind()) {
+            case BOOLEAN -> List.of(false, true);
+            case ENUM -> List.copyOf(type.constants());
+            case VARIABLE -> input == null || type.equals(input) ? inputs : unknown(place);
+            case PID_MAP -> throw new Branching(noDomain(place));
+            case RECORD -> ofRecord(place);
+            case OPTIONAL, SEALED -> ofAlternatives(place);
+            default -> ofPlain(place);
+        };
     }
 
-    private List<Object> ofClass(Class<?> type, Map<TypeVariable<?>, Type> bindings) {
-        if (type == boolean.class || type == Boolean.class) {
-            return List.of(false, true);
-        }
-        boolean hasParts = type.isRecord() || type.isSealed();
-        if (type == input && type.isInstance(inputs.get(0)) && !type.isEnum() && !hasParts) {
+    private List<Object> ofPlain(Place place) {
+        Kind kind = place.type().kind();
+        boolean holdsInputs = !inputs.isEmpty() && place.type().raw().isInstance(inputs.get(0));
+        if (holdsInputs
+                && place.type().equals(input)
+                && place.type().arguments().isEmpty()) {
             // a number in a message need not be an input, whatever its type is called
-            complete &= !Number.class.isAssignableFrom(type);
+            complete &= !Number.class.isAssignableFrom(input.raw());
             return inputs;
         }
-        if (type == int.class || type == Integer.class) {
-            complete = false;
-            return IntStream.rangeClosed(0, largest).mapToObj(i -> (Object) i).toList();
+        if (kind == Kind.PID) {
+            return first(n, Pid::of);
         }
-        if (type == long.class || type == Long.class) {
-            complete = false;
-            return IntStream.rangeClosed(0, largest)
-                    .mapToObj(i -> (Object) (long) i)
-                    .toList();
-        }
-        if (type == Pid.class) {
-            return IntStream.range(0, n).mapToObj(p -> (Object) Pid.of(p)).toList();
-        }
-        if (type == PidSet.class) {
-            return IntStream.range(0, 1 << n)
-                    .mapToObj(bits -> (Object) PidSet.ofBits(bits))
-                    .toList();
-        }
-        if (type.isEnum()) {
-            return Arrays.asList(type.getEnumConstants());
-        }
-        if (type.isRecord()) {
-            return ofRecord(type, bindings);
-        }
-        if (type.isSealed()) {
-            List<Object> values = new ArrayList<>();
-            for (Class<?> permitted : type.getPermittedSubclasses()) {
-                values.addAll(of(permitted, bindings));
-            }
-            return values;
+        if (kind == Kind.PID_SET) {
+            return first(small(Math.pow(2, n), place), PidSet::ofBits);
         }
         complete = false;
-        return type.isInstance(inputs.get(0)) ? inputs : unknown(type);
+        if (holdsInputs && kind != Kind.INT && kind != Kind.LONG) {
+            return inputs;
+        }
+        int most = kind == Kind.BYTE ? Byte.MAX_VALUE : kind == Kind.SHORT ? Short.MAX_VALUE : largest;
+        return kind.isInteger()
+                ? first(Math.min(most, largest) + 1, i -> kind.integer(BigInteger.valueOf(i)))
+                : unknown(place);
     }
 
-    private List<Object> ofRecord(Class<?> type, Map<TypeVariable<?>, Type> bindings) {
-        RecordComponent[] components = type.getRecordComponents();
-        List<List<Object>> tuples = List.of(List.of());
-        for (RecordComponent component : components) {
-            List<List<Object>> longer = new ArrayList<>();
-            for (List<Object> tuple : tuples) {
-                for (Object value : of(component.getGenericType(), bindings)) {
-                    List<Object> more = new ArrayList<>(tuple);
-                    more.add(value);
-                    longer.add(more);
+    private static List<Object> first(int count, IntFunction<Object> value) {
+        return IntStream.range(0, count).mapToObj(value).toList();
+    }
+
+    private List<Object> ofAlternatives(Place place) {
+        List<Object> values = new ArrayList<>();
+        if (place.type().kind() == Kind.OPTIONAL) {
+            values.add(Optional.empty());
+            of(place.parts().get(0)).forEach(it -> values.add(Optional.of(it)));
+        } else {
+            place.parts().forEach(permitted -> values.addAll(of(permitted)));
+        }
+        return values;
+    }
+
+    /** All that the constructor accepts; the last component varies fastest. */
+    private List<Object> ofRecord(Place place) {
+        List<List<Object>> domains = place.parts().stream().map(this::of).toList();
+        int tuples = small(domains.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b), place);
+        RecordClass type = RecordClass.of(place.type().raw());
+        List<Object> values = new ArrayList<>();
+        Object[] parts = new Object[domains.size()];
+        for (int tuple = 0; tuple < tuples; tuple++) {
+            for (int i = parts.length - 1, rest = tuple; i >= 0; i--) {
+                parts[i] = domains.get(i).get(rest % domains.get(i).size());
+                rest /= domains.get(i).size();
+            }
+            try {
+                values.add(type.make(parts));
+            } catch (RecordClass.Rejected e) {
+                if (values.isEmpty() && tuple == tuples - 1) {
+                    throw new IllegalArgumentException(
+                            owner + " of type " + place.type().raw().getTypeName() + place.where()
+                                    + ", whose constructor refuses all small values that " + purpose + " tries",
+                            e);
                 }
             }
-            tuples = longer;
         }
-        try {
-            Constructor<?> constructor = constructor(type);
-            List<Object> values = new ArrayList<>();
-            for (List<Object> tuple : tuples) {
-                values.add(constructor.newInstance(tuple.toArray()));
-            }
-            return values;
-        } catch (ReflectiveOperationException e) {
-            return unknown(type);
-        }
+        return values;
     }
 
-    private List<Object> unknown(Type type) {
-        throw new IllegalArgumentException(noDomain(type));
+    private int small(double size, Place place) {
+        if (size > MOST_LISTED) {
+            throw new Branching(
+                    owner + " of type " + place.type().raw().getTypeName() + place.where() + ", which has more than "
+                            + MOST_LISTED + " small values; " + purpose + " takes no more than that");
+        }
+        return (int) size;
     }
 
-    private String noDomain(Type type) {
-        return owner + " of type " + type.getTypeName()
+    private List<Object> unknown(Place place) {
+        throw new IllegalArgumentException(noDomain(place));
+    }
+
+    private String noDomain(Place place) {
+        ValueType type = place.type();
+        return owner + " of type "
+                + (type.kind() == Kind.VARIABLE ? type : type.raw().getTypeName()) + place.where()
                 + ", of which no small domain is known; " + purpose
                 + " takes booleans, whole numbers, enums, processes,"
                 + " the algorithm's values, and records and options of these";

@@ -1,8 +1,11 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
-import java.lang.reflect.ParameterizedType;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Type;
+import java.math.BigInteger;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,20 +16,21 @@ import java.util.stream.Stream;
 public final class Inputs {
     private final Class<?> type;
     private final Type declared;
+    private final ValueType resolved;
 
-    private Inputs(Class<?> type, Type declared) {
-        this.type = type;
+    private Inputs(ValueType resolved, Type declared) {
+        this.type = resolved.raw();
         this.declared = declared;
+        this.resolved = resolved;
     }
 
     /** The inputs of a process class: the first type argument of {@link RoundProcess}. */
     static Inputs of(Class<?> process) {
-        Type input = TypeArguments.of(process).get(RoundProcess.class.getTypeParameters()[0]);
-        if (input instanceof ParameterizedType generic) {
-            return new Inputs((Class<?>) generic.getRawType(), generic);
-        }
-        Class<?> type = input instanceof Class<?> known ? known : Integer.class;
-        return new Inputs(type, type);
+        ValueType input = Scope.of(process).input();
+        return input.kind() == Kind.VARIABLE
+                ? new Inputs(ValueType.of(Integer.class), Integer.class)
+                : new Inputs(
+                        input, TypeArguments.of(process).get(RoundProcess.class.getTypeParameters()[0]));
     }
 
     /** The type of an input. */
@@ -51,8 +55,7 @@ public final class Inputs {
 
     /** Whether inputs can be read from text. */
     public boolean isReadable() {
-        return type == Integer.class
-                || type == Long.class
+        return resolved.kind().isInteger()
                 || type == Boolean.class
                 || type == String.class
                 || type == Void.class
@@ -69,7 +72,10 @@ public final class Inputs {
                     .map(constant -> ((Enum<?>) constant).name())
                     .collect(Collectors.joining(" or "));
         }
-        if (type == Integer.class || type == Long.class) {
+        if (type == Short.class || type == Byte.class) {
+            return "an integer of type " + type.getSimpleName();
+        }
+        if (resolved.kind().isInteger()) {
             return "an integer";
         }
         return type == Void.class ? "nothing (-)" : "a " + type.getSimpleName();
@@ -82,13 +88,10 @@ public final class Inputs {
      */
     public Object parse(String text) {
         try {
-            if (type == Integer.class) {
-                return Integer.valueOf(text);
+            if (resolved.kind().isInteger()) {
+                return resolved.kind().integer(new BigInteger(text));
             }
-            if (type == Long.class) {
-                return Long.valueOf(text);
-            }
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException | ArithmeticException e) {
             throw unreadable(text);
         }
         if (type == Boolean.class && (text.equals("true") || text.equals("false"))) {
@@ -139,7 +142,7 @@ public final class Inputs {
         if (type == String.class) {
             return IntStream.range(0, count).mapToObj(i -> (Object) ("v" + i)).toList();
         }
-        return Domains.ofInputs(declared, count, n);
+        return Domains.ofInputs(resolved, count, n);
     }
 
     /**

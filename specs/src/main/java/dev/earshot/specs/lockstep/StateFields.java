@@ -1,21 +1,16 @@
 package dev.earshot.specs.lockstep;
 
-import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
-import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.types.Place;
+import dev.earshot.specs.types.ValueType;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
-import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,20 +25,6 @@ import java.util.stream.Stream;
  * @param <P> the process
  */
 public final class StateFields<P> {
-    private static final Set<Class<?>> IMMUTABLE = Set.of(
-            Boolean.class,
-            Byte.class,
-            Short.class,
-            Character.class,
-            Integer.class,
-            Long.class,
-            Float.class,
-            Double.class,
-            String.class,
-            BigInteger.class,
-            Pid.class,
-            PidSet.class);
-
     private final List<Field> fields;
     private final StateField[] slots;
     /** The state fields and final fields whose types do not guarantee immutability. */
@@ -105,7 +86,7 @@ public final class StateFields<P> {
             }
             return;
         }
-        String obstacle = obstacle(field.getGenericType(), new HashSet<>());
+        String obstacle = obstacle(field.getGenericType());
         if (obstacle != null) {
             throw shareable(field, obstacle);
         }
@@ -132,50 +113,24 @@ public final class StateFields<P> {
         }
     }
 
-    /** The name of the type that is not immutable, or null. */
     static String obstacle(Type type, Set<Type> seen) {
-        if (!seen.add(type) || type instanceof TypeVariable<?>) {
-            return null;
-        }
-        if (type instanceof ParameterizedType generic) {
-            for (Type argument : generic.getActualTypeArguments()) {
-                String obstacle = obstacle(argument, seen);
-                if (obstacle != null) {
-                    return obstacle;
-                }
-            }
-            return obstacle(generic.getRawType(), seen);
-        }
-        if (!(type instanceof Class<?> c)) {
-            return type.getTypeName();
-        }
-        if (c.isPrimitive()
-                || c.isEnum()
-                || IMMUTABLE.contains(c)
-                || c == Optional.class
-                || c == PidMap.class
-                || c == Comparable.class) {
-            return null;
-        }
-        if (c.isRecord()) {
-            for (RecordComponent component : c.getRecordComponents()) {
-                String obstacle = obstacle(component.getGenericType(), seen);
-                if (obstacle != null) {
-                    return obstacle;
-                }
-            }
-            return null;
-        }
-        if (c.isSealed()) {
-            for (Class<?> permitted : c.getPermittedSubclasses()) {
-                String obstacle = obstacle(permitted, seen);
-                if (obstacle != null) {
-                    return obstacle;
-                }
-            }
-            return null;
-        }
-        return c.getTypeName();
+        return obstacle(type);
+    }
+
+    /** The name of the type that is not immutable, or null. */
+    static String obstacle(Type type) {
+        return Place.of(ValueType.of(type))
+                .firstNamed(StateFields::mayChange)
+                .map(place -> place.type().raw().getTypeName())
+                .orElse(null);
+    }
+
+    private static boolean mayChange(ValueType type) {
+        return switch (type.kind()) {
+            case LIST, MAP, VOID -> true;
+            case OTHER -> type.raw() != Comparable.class;
+            default -> false;
+        };
     }
 
     static String named(Field field) {

@@ -9,11 +9,14 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -22,6 +25,8 @@ final class Alterations<P extends RoundProcess<?, ?>> {
     private final int n;
     /** By the place of the round in the phase. */
     private final List<Domains.OfMessages> messages;
+    /** The keys of their values, which may be many. */
+    private final List<Set<Object>> keys;
 
     /** @throws ProtocolException if messages of the algorithm cannot be generated */
     Alterations(Protocol<P> protocol, int n, List<Object> inputs) {
@@ -33,6 +38,10 @@ final class Alterations<P extends RoundProcess<?, ?>> {
         } catch (IllegalArgumentException e) {
             throw new ProtocolException(e.getMessage(), e);
         }
+        this.keys = messages.stream()
+                .<Set<Object>>map(
+                        each -> new HashSet<>(Content.keys(each.values().toArray())))
+                .toList();
     }
 
     /**
@@ -86,13 +95,26 @@ final class Alterations<P extends RoundProcess<?, ?>> {
             return madeUp;
         }
         Map<Object, Object> different = new LinkedHashMap<>();
-        madeUp.values().forEach(value -> different.put(Content.key(value), value));
         for (int p = 0; p < n; p++) {
             for (int q = 0; q < n; q++) {
                 run.sent(Pid.of(q), Pid.of(p)).ifPresent(sent -> different.putIfAbsent(Content.key(sent), sent));
             }
         }
-        return new Domains.OfMessages(List.copyOf(different.values()), madeUp.complete(), Optional.empty());
+        different.keySet().removeIf(keys.get(run.round() % messages.size())::contains);
+        List<Object> others = List.copyOf(different.values());
+        int listed = madeUp.values().size();
+        List<Object> both = new AbstractList<>() {
+            @Override
+            public Object get(int index) {
+                return index < listed ? madeUp.values().get(index) : others.get(index - listed);
+            }
+
+            @Override
+            public int size() {
+                return listed + others.size();
+            }
+        };
+        return new Domains.OfMessages(both, madeUp.complete(), Optional.empty());
     }
 
     private static Pid drawn(PidSet from, RandomGenerator random) {

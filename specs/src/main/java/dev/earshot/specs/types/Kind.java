@@ -76,6 +76,27 @@ public enum Kind {
         }
     }
 
+    /** Whether the values are whole numbers. A character is none. */
+    public boolean isInteger() {
+        return this == BYTE || this == SHORT || this == INT || this == LONG || this == BIG_INTEGER;
+    }
+
+    /**
+     * The whole number as a value of this kind.
+     *
+     * @throws ArithmeticException if the kind has no such value
+     */
+    public Number integer(BigInteger number) {
+        return switch (this) {
+            case BYTE -> number.byteValueExact();
+            case SHORT -> number.shortValueExact();
+            case INT -> number.intValueExact();
+            case LONG -> number.longValueExact();
+            case BIG_INTEGER -> number;
+            default -> throw new ArithmeticException(this + " has no whole numbers");
+        };
+    }
+
     /** The kind of a declared class, or of the class of a value. The classes that implement lists and maps are other. */
     public static Kind of(Class<?> type) {
         return OF_CLASS.get(type);

@@ -264,7 +264,7 @@ class StateFieldsTest {
                 shareable(WithMutableRecord.class, "pair", "int[]"),
                 shareable(WithLooseAlternative.class, "loose", Mutable.class.getName()),
                 shareable(WithObject.class, "anything", "java.lang.Object"),
-                shareable(WithWildcard.class, "anything", "?"),
+                shareable(WithWildcard.class, "anything", "java.lang.Object"),
                 new Refused(
                         WithStatic.class,
                         "field count of " + WithStatic.class.getName()
