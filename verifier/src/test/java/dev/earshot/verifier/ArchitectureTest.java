@@ -60,11 +60,11 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule the_solver_knows_only_logic_and_reduction = noClasses()
             .that()
-            .resideInAPackage("dev.earshot.verifier.smt")
+            .resideInAPackage("dev.earshot.verifier.smt..")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
-                    "dev.earshot.verifier.smt",
+                    "dev.earshot.verifier.smt..",
                     "dev.earshot.verifier.reduction",
                     "dev.earshot.verifier.formula..",
                     "com.microsoft.z3..",

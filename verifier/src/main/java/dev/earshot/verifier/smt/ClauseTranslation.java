@@ -15,11 +15,13 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Clause;
+import dev.earshot.verifier.smt.script.Instance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -29,74 +31,10 @@ import java.util.Set;
  * elements of the sort, compared and never added, and every finite chain embeds in the integers.
  */
 final class ClauseTranslation {
-    /** Names that mean something to a solver that reads the clauses as text. */
-    private static final Set<String> RESERVED = Set.of(
-            "true",
-            "false",
-            "not",
-            "and",
-            "or",
-            "xor",
-            "if",
-            "ite",
-            "iff",
-            "implies",
-            "distinct",
-            "let",
-            "forall",
-            "exists",
-            "par",
-            "as",
-            "is",
-            "abs",
-            "div",
-            "mod",
-            "rem",
-            "min",
-            "max",
-            "to_int",
-            "to_real",
-            "is_int",
-            "select",
-            "store",
-            "const",
-            "map",
-            "member",
-            "card",
-            "union",
-            "intersection",
-            "setminus",
-            "subset",
-            "complement",
-            "choice",
-            "default",
-            "concat",
-            "extract",
-            "repeat",
-            "pattern",
-            "assert",
-            "check-sat",
-            "model",
-            "nil",
-            "insert",
-            "head",
-            "tail",
-            "Pid",
-            "PidSet",
-            "Int",
-            "Bool",
-            "Real",
-            "Array",
-            "Set",
-            "List",
-            "String",
-            "Seq",
-            "_",
-            "!");
-
     private final Context context;
     private final Map<Term, Expr<?>> expressions = new HashMap<>();
     private final Map<Function, FuncDecl<?>> functions = new HashMap<>();
+    private final Map<FuncDecl<?>, Function> declared = new HashMap<>();
     private final Set<String> names = new HashSet<>();
     /**
      * What else was made, so that Z3 frees nothing at a moment that the garbage collector chooses; see {@link Logic}.
@@ -133,9 +71,17 @@ final class ClauseTranslation {
         return expression(variable);
     }
 
-    /** The formula of a clause with constants for its variables. */
-    BoolExpr matrix(Clause clause) {
-        return truth(clause.matrix());
+    /** The formula of the clause with the values in place of its variables. */
+    BoolExpr formula(Instance instance) {
+        Clause clause = instance.clause();
+        Expr<?>[] from = clause.variables().stream().map(this::expression).toArray(Expr<?>[]::new);
+        Expr<?>[] to = instance.values().stream().map(this::expression).toArray(Expr<?>[]::new);
+        return kept((BoolExpr) truth(clause.matrix()).substitute(from, to));
+    }
+
+    /** The function that was translated to this declaration; empty if Z3 made the declaration itself. */
+    Optional<Function> function(FuncDecl<?> declaration) {
+        return Optional.ofNullable(declared.get(declaration));
     }
 
     private Pattern pattern(List<Term> terms) {
@@ -163,9 +109,9 @@ final class ClauseTranslation {
         throw new IllegalArgumentException("sort " + sort + " should have been flattened");
     }
 
-    /** A name not used so far, which no SMT-LIB theory claims. */
+    /** A name not used so far, by which Z3 tells symbols apart. No script has these names. */
     private String unused(String name) {
-        String candidate = RESERVED.contains(name) ? name + "_" : name;
+        String candidate = name;
         for (int i = 1; !names.add(candidate); i++) {
             candidate = name + "_" + i;
         }
@@ -179,6 +125,7 @@ final class ClauseTranslation {
                     function.parameters().stream().map(this::sort).toArray(com.microsoft.z3.Sort[]::new);
             known = context.mkFuncDecl(unused(function.name()), parameters, sort(function.result()));
             functions.put(function, known);
+            declared.put(known, function);
         }
         return known;
     }

@@ -4,11 +4,16 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Clauses;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.smt.script.Instance;
+import dev.earshot.verifier.smt.script.Script;
+import dev.earshot.verifier.smt.script.ScriptWriter;
 import java.lang.ref.Reference;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -88,36 +93,38 @@ final class GuidedSolver {
      * The clauses of the leaf as a script for any SMT-LIB 2 solver with patterns; it answers as {@link #check} does.
      */
     String script(Leaf leaf, Tier tier) {
-        List<Clause> clauses = Clauses.of(leaf, tier);
-        return z3.in(context -> {
-            StringBuilder script = new StringBuilder();
-            script.append(comment(leaf.sequent().name())).append(comment(leaf.readable()));
-            script.append("(set-option :auto_config false)\n(set-option :smt.mbqi false)\n");
-            if (tier == Tier.EAGER) {
-                script.append("(set-option :smt.qi.max_multi_patterns " + ALL_PATTERNS + ")\n");
-            }
-            return script.append(filled(context.mkSimpleSolver(), clauses, new ClauseTranslation(context)))
-                    .append("(check-sat)\n")
-                    .toString();
-        });
+        List<String> options = new ArrayList<>(List.of(":auto_config false", ":smt.mbqi false"));
+        if (tier == Tier.EAGER) {
+            options.add(":smt.qi.max_multi_patterns " + ALL_PATTERNS);
+        }
+        return ScriptWriter.quantified(title(leaf), Clauses.of(leaf, tier), "with the prover's patterns", options)
+                .text();
     }
 
     /**
      * The clauses as a script for a solver that knows nothing of patterns: with the instances that the refutation used
      * in place of what has variables. Where these cannot be had, or are not enough for Z3 itself, the clauses stay as
-     * they are.
+     * they are, and the script says so.
+     *
+     * @return empty if one of the clauses is {@code false}, which leaves nothing to solve
      */
-    String evidence(Leaf leaf, Guidance guidance, long units) {
+    Optional<Script> evidence(Leaf leaf, Guidance guidance, long units) {
         List<Clause> clauses = Clauses.of(leaf, guidance.tier());
-        String instances = z3.withProofs(context -> instances(context, clauses, guidance, units));
-        String body = instances.isEmpty()
-                ? z3.in(context -> filled(context.mkSimpleSolver(), clauses, new ClauseTranslation(context))
-                        .toString())
-                : instances;
-        return comment(leaf.sequent().name()) + comment(leaf.readable()) + "(set-logic ALL)\n" + body + "(check-sat)\n";
+        if (clauses.stream().anyMatch(clause -> clause.matrix() == Literal.FALSE)) {
+            return Optional.empty();
+        }
+        return Optional.of(instances(clauses, guidance, units)
+                .map(instances -> ScriptWriter.ground(title(leaf), clauses, instances))
+                .orElseGet(() -> ScriptWriter.quantified(
+                        title(leaf), clauses, "as the instances could not be taken from Z3's proof", List.of())));
     }
 
-    private String instances(Context context, List<Clause> clauses, Guidance guidance, long units) {
+    /** Instances that Z3 refutes together with the clauses without variables; empty if none are found. */
+    Optional<Set<Instance>> instances(List<Clause> clauses, Guidance guidance, long units) {
+        return z3.withProofs(context -> instances(context, clauses, guidance, units));
+    }
+
+    private Optional<Set<Instance>> instances(Context context, List<Clause> clauses, Guidance guidance, long units) {
         try (Context other = new Context()) {
             ClauseTranslation translation = new ClauseTranslation(context);
             UsedInstances used = new UsedInstances(context, other, translation, clauses);
@@ -125,23 +132,25 @@ final class GuidedSolver {
             used.asserted().forEach(formula -> Z3.add(solver, formula));
             Check check = z3.check(context, solver, params(context, guidance), units);
             if (check.verdict() != Check.Verdict.UNSATISFIABLE) {
-                return "";
+                return Optional.empty();
             }
-            Optional<Set<BoolExpr>> ground = UsedInstances.proof(solver).flatMap(used::of);
-            if (ground.isEmpty()) {
-                return "";
+            Optional<Set<Instance>> instances = UsedInstances.proof(solver).flatMap(used::of);
+            if (instances.isEmpty()) {
+                return instances;
             }
-            Solver second = context.mkSimpleSolver();
-            ground.get().forEach(formula -> Z3.add(second, formula));
+            List<Clause> ground =
+                    clauses.stream().filter(it -> it.variables().isEmpty()).toList();
+            Solver second = filled(context.mkSimpleSolver(), ground, translation);
+            instances.get().forEach(instance -> Z3.add(second, translation.formula(instance)));
             Guidance usual = new Guidance(guidance.tier(), guidance.seed(), false);
             Check again = z3.check(context, second, params(context, usual), units);
             Reference.reachabilityFence(translation);
-            return again.verdict() == Check.Verdict.UNSATISFIABLE ? second.toString() : "";
+            return again.verdict() == Check.Verdict.UNSATISFIABLE ? instances : Optional.empty();
         }
     }
 
-    private static String comment(String text) {
-        return "; " + text.replace("\n", "\n; ") + "\n";
+    private static String title(Leaf leaf) {
+        return leaf.sequent().name() + "\n" + leaf.readable();
     }
 
     /** Z3 settles how it splits when it is given the first formula. */

@@ -14,6 +14,7 @@ import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
+import dev.earshot.verifier.smt.script.Script;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -329,17 +330,20 @@ public final class Prover {
         return finite.satisfy(name, hypotheses, n, settings.finite().perCheck());
     }
 
-    /**
-     * The proof as scripts for any SMT-LIB 2 solver, each complete and each unsatisfiable. They hold the instances that
-     * were used in place of quantifiers, so a solver needs neither our patterns nor our luck; where the instances
-     * cannot be extracted, the quantifiers stay.
-     */
+    /** The texts of the {@link #evidence}. */
     public List<String> scripts(Certificate certificate) {
-        List<String> scripts = new ArrayList<>();
-        for (Certificate.Step step : certificate.steps()) {
-            scripts.add(guided.evidence(step.leaf(), step.guidance(), step.units()));
-        }
-        return scripts;
+        return evidence(certificate).stream().map(Script::text).toList();
+    }
+
+    /**
+     * The proof as scripts for any SMT-LIB 2 solver, each complete and each unsatisfiable; none if the proof needs no
+     * solver. They hold the instances that were used in place of quantifiers, so a solver needs neither our patterns
+     * nor our luck; where the instances cannot be extracted, the quantifiers stay.
+     */
+    public List<Script> evidence(Certificate certificate) {
+        return certificate.steps().stream()
+                .flatMap(step -> guided.evidence(step.leaf(), step.guidance(), step.units()).stream())
+                .toList();
     }
 
     /** The labels of what the proof used, as far as the solver tells, among them those of axioms. */

@@ -4,11 +4,18 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.FuncDecl;
+import com.microsoft.z3.IntNum;
 import com.microsoft.z3.Quantifier;
 import com.microsoft.z3.Z3Exception;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Clause;
+import dev.earshot.verifier.smt.script.Instance;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,8 +28,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The instances of clauses that a refutation by Z3 used. Only the values come from Z3's proof. Each instance is rebuilt
- * from the clause itself, so that a wrong step of Z3 cannot enter it.
+ * The instances of clauses that a refutation by Z3 used. Only the values come from Z3's proof, read back as terms of our
+ * own. Any value of the right sort gives an instance that follows from its clause, so a wrong step of Z3 cannot enter.
  */
 final class UsedInstances {
     private static final String NAME = "clause";
@@ -33,6 +40,8 @@ final class UsedInstances {
     private final List<Clause> clauses;
     /** Values come out of a proof without their kind; carried to another context and back they have it. */
     private final Context other;
+
+    private final Map<Expr<?>, Term> terms = new HashMap<>();
 
     /** @param context one that was made to give proofs */
     UsedInstances(Context context, Context other, ClauseTranslation translation, List<Clause> clauses) {
@@ -51,17 +60,9 @@ final class UsedInstances {
         return formulas;
     }
 
-    /**
-     * The clauses without variables, and the instances of the others; empty if an instance cannot be told from the
-     * proof.
-     */
-    Optional<Set<BoolExpr>> of(Expr<?> proof) {
-        Set<BoolExpr> ground = new LinkedHashSet<>();
-        for (Clause clause : clauses) {
-            if (clause.variables().isEmpty()) {
-                ground.add(translation.formula(clause));
-            }
-        }
+    /** The instances that the proof makes; empty if one of them cannot be told from it. */
+    Optional<Set<Instance>> of(Expr<?> proof) {
+        Set<Instance> ground = new LinkedHashSet<>();
         Set<Expr<?>> seen = new HashSet<>();
         Deque<Expr<?>> open = new ArrayDeque<>(List.of(proof));
         while (!open.isEmpty()) {
@@ -70,7 +71,7 @@ final class UsedInstances {
                 continue;
             }
             if (part.isProofQuantInst()) {
-                Optional<BoolExpr> instance = instance(part);
+                Optional<Instance> instance = instance(part);
                 if (instance.isEmpty()) {
                     return Optional.empty();
                 }
@@ -84,7 +85,7 @@ final class UsedInstances {
     }
 
     /** The step says {@code not forall … or instance}, and has the values of the variables as parameters. */
-    private Optional<BoolExpr> instance(Expr<?> step) {
+    private Optional<Instance> instance(Expr<?> step) {
         Optional<Quantifier> quantifier = quantifier(step.getArgs()[0]);
         if (quantifier.isEmpty()) {
             return Optional.empty();
@@ -100,16 +101,66 @@ final class UsedInstances {
         for (int i = 0; i < Math.min(values.length, bound.length); i++) {
             byName.put(bound[i].toString(), value(values[i]));
         }
-        Expr<?>[] from = new Expr<?>[clause.variables().size()];
-        Expr<?>[] to = new Expr<?>[from.length];
-        for (int i = 0; i < from.length; i++) {
-            from[i] = translation.variable(clause.variables().get(i));
-            to[i] = byName.get(from[i].getFuncDecl().getName().toString());
-            if (to[i] == null) {
-                return Optional.empty();
+        try {
+            List<Term> read = new ArrayList<>();
+            for (Var variable : clause.variables()) {
+                Expr<?> value = byName.get(
+                        translation.variable(variable).getFuncDecl().getName().toString());
+                if (value == null) {
+                    return Optional.empty();
+                }
+                read.add(term(value));
             }
+            return Optional.of(new Instance(clause, read));
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            return Optional.empty();
         }
-        return Optional.of((BoolExpr) translation.matrix(clause).substitute(from, to));
+    }
+
+    /**
+     * A ground term of Z3 as one of ours.
+     *
+     * @throws IllegalArgumentException if it has a symbol that Z3 made up, or calculates with values of an ordered sort
+     * @throws ArithmeticException if it has an integer beyond those of long
+     */
+    private Term term(Expr<?> value) {
+        Term known = terms.get(value);
+        if (known == null) {
+            known = value instanceof IntNum number
+                    ? Terms.integer(number.getBigInteger().longValueExact())
+                    : application(value);
+            terms.put(value, known);
+        }
+        return known;
+    }
+
+    private Term application(Expr<?> value) {
+        if (!value.isApp()) {
+            throw new IllegalArgumentException("not a ground term: " + value);
+        }
+        List<Term> parts = Arrays.stream(value.getArgs()).map(this::term).toList();
+        FuncDecl<?> declaration = value.getFuncDecl();
+        return switch (declaration.getDeclKind()) {
+            case Z3_OP_TRUE -> Literal.TRUE;
+            case Z3_OP_FALSE -> Literal.FALSE;
+            case Z3_OP_NOT -> Terms.not(parts.get(0));
+            case Z3_OP_AND -> Terms.and(parts);
+            case Z3_OP_OR -> Terms.or(parts);
+            case Z3_OP_ITE -> Terms.ite(parts.get(0), parts.get(1), parts.get(2));
+            case Z3_OP_EQ -> Terms.eq(parts.get(0), parts.get(1));
+            case Z3_OP_LT -> Terms.lt(parts.get(0), parts.get(1));
+            case Z3_OP_LE -> Terms.le(parts.get(0), parts.get(1));
+            case Z3_OP_GT -> Terms.gt(parts.get(0), parts.get(1));
+            case Z3_OP_GE -> Terms.ge(parts.get(0), parts.get(1));
+            case Z3_OP_ADD -> Terms.add(parts.toArray(Term[]::new));
+            case Z3_OP_MUL -> parts.stream().reduce(Terms.integer(1), Terms::mul);
+            default ->
+                Terms.apply(
+                        translation
+                                .function(declaration)
+                                .orElseThrow(() -> new IllegalArgumentException("not one of ours: " + declaration)),
+                        parts);
+        };
     }
 
     private Expr<?> value(FuncDecl.Parameter parameter) {
