@@ -4,6 +4,8 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.verifier.SecondSolver;
 import dev.earshot.verifier.SecondSolverException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +21,15 @@ import java.util.concurrent.TimeUnit;
 public final class CommandSolver implements SecondSolver, AutoCloseable {
     /** For the scripts of one proof; a net, as a command may have limits of its own. */
     private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    /** The most that a command may print about one proof, in bytes; an answer has at most eight. */
+    private static final int OUTPUT = 1 << 20;
+
+    /** How often the size of the output is looked at. */
+    private static final long POLL_MILLIS = 50;
+
+    /** How many characters of a line that is no answer are repeated. */
+    private static final int QUOTED = 200;
 
     private final String command;
     private final List<String> words;
@@ -73,7 +84,12 @@ public final class CommandSolver implements SecondSolver, AutoCloseable {
             questions = Files.createTempFile("earshot-", ".smt2");
             said = Files.createTempFile("earshot-", ".out");
             Files.writeString(questions, String.join("(reset)\n", scripts));
-            return answers(run(questions, said), scripts.size());
+            int exit = run(questions, said);
+            List<Answer> answers = answers(printed(said), scripts.size());
+            if (exit != 0) {
+                throw new SecondSolverException("it ends with exit code " + exit);
+            }
+            return answers;
         } catch (IOException e) {
             throw new SecondSolverException(e.getMessage());
         } finally {
@@ -82,8 +98,8 @@ public final class CommandSolver implements SecondSolver, AutoCloseable {
         }
     }
 
-    /** What the command prints. */
-    private String run(Path questions, Path said) throws IOException, SecondSolverException, InterruptedException {
+    /** Runs the command, and gives its exit code. */
+    private int run(Path questions, Path said) throws IOException, SecondSolverException, InterruptedException {
         List<String> line = new ArrayList<>(words);
         line.add(questions.toString());
         Process process = new ProcessBuilder(line)
@@ -93,14 +109,41 @@ public final class CommandSolver implements SecondSolver, AutoCloseable {
         running.add(process);
         try {
             process.getOutputStream().close();
-            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new SecondSolverException("no answer within " + limit.toSeconds() + " s");
-            }
-            return Files.readString(said);
+            long start = System.nanoTime();
+            boolean ended;
+            do {
+                ended = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                if (Files.size(said) > OUTPUT) {
+                    throw new SecondSolverException("it prints more than " + (OUTPUT >> 20) + " MB");
+                }
+                if (!ended && System.nanoTime() - start >= limit.toNanos()) {
+                    throw new SecondSolverException("no answer within " + limit.toSeconds() + " s");
+                }
+            } while (!ended);
+            return process.exitValue();
         } finally {
-            process.destroyForcibly();
+            end(process);
             running.remove(process);
         }
+    }
+
+    /** Ends the process with its children, as the command may be a script that starts the solver. */
+    private static void end(Process process) {
+        List<ProcessHandle> children = process.isAlive() ? process.descendants().toList() : List.of();
+        process.destroyForcibly();
+        children.forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** The output as text, whatever its bytes are. */
+    private static String printed(Path said) throws IOException {
+        try (InputStream bytes = Files.newInputStream(said)) {
+            return new String(bytes.readNBytes(OUTPUT), StandardCharsets.UTF_8);
+        }
+    }
+
+    private static String quoted(String line) {
+        String start = line.length() > QUOTED ? line.substring(0, QUOTED) + "..." : line;
+        return start.replaceAll("[\\p{Cc}\\p{Cs}]", "?");
     }
 
     private static List<Answer> answers(String text, int count) throws SecondSolverException {
@@ -111,7 +154,7 @@ public final class CommandSolver implements SecondSolver, AutoCloseable {
                 case "unsat" -> answers.add(Answer.UNSATISFIABLE);
                 case "sat" -> answers.add(Answer.SATISFIABLE);
                 case "unknown" -> answers.add(Answer.UNKNOWN);
-                default -> throw new SecondSolverException("it says: " + line);
+                default -> throw new SecondSolverException("it says: " + quoted(line));
             }
         }
         if (answers.size() != count) {
@@ -132,7 +175,7 @@ public final class CommandSolver implements SecondSolver, AutoCloseable {
 
     /** Ends what is still running; callable from any thread. */
     void stop() {
-        running.forEach(Process::destroyForcibly);
+        running.forEach(CommandSolver::end);
     }
 
     @Override
