@@ -83,7 +83,7 @@ public final class ExecutedStructure implements JavaValues.Filling {
     private void environment(TransitionSystem system, Structure.Builder builder) {
         system.parameters()
                 .forEach(it ->
-                        builder.set(it, new Value.Int(executed.parameters().get(it.name()))));
+                        builder.set(it, new Value.Int(executed.parameters().get(Vocabulary.fieldOf(it)))));
         builder.set(Vocabulary.PHASE, new Value.Int(executed.phase()));
         for (int k = Math.max(0, executed.phase() - AROUND); k <= executed.phase() + AROUND; k++) {
             Value process = new Value.Process(executed.coordinators().of(k).index());

@@ -113,7 +113,8 @@ final class World implements JavaValues.Filling {
         this.values = 1 + random.nextInt(4);
         this.phase = given(Vocabulary.PHASE)
                 .orElseGet(() -> drawing.phase(system.rounds().size()));
-        system.parameters().forEach(it -> parameters.put(it.name(), given(it).orElseGet(() -> drawing.parameter(n))));
+        system.parameters()
+                .forEach(it -> parameters.put(Vocabulary.fieldOf(it), given(it).orElseGet(() -> drawing.parameter(n))));
         if (phase >= Limits.ROUNDS / system.rounds().size() - 1
                 || parameters.values().stream().anyMatch(it -> Math.abs((long) it) > Limits.PARAMETER)) {
             throw new JavaValues.Rejected(
@@ -448,7 +449,8 @@ final class World implements JavaValues.Filling {
         }
         system.initial().input().ifPresent(layout -> layout.functions().forEach(f -> size(f.result(), builder)));
         system.parameters()
-                .forEach(parameter -> builder.set(parameter, new Value.Int(parameters.get(parameter.name()))));
+                .forEach(parameter ->
+                        builder.set(parameter, new Value.Int(parameters.get(Vocabulary.fieldOf(parameter)))));
         builder.set(Vocabulary.PHASE, new Value.Int(phase));
         builder.otherwise(Vocabulary.COORDINATOR, new Value.Process(otherCoordinator));
         coordinators.forEach((number, process) ->
