@@ -3,9 +3,9 @@ package dev.earshot.cli.deploy;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.Command;
+import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
-import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.tls.TestAuthority;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,7 +26,7 @@ public final class CertificatesCommand implements Command {
     @Override
     public Exit run(Console console) {
         try {
-            for (Path written : GroupConfig.read(console.resolve(file)).makeTestCertificates()) {
+            for (Path written : GroupFileOptions.read(console, file).makeTestCertificates()) {
                 console.out()
                         .println("wrote "
                                 + (written.startsWith(console.directory())

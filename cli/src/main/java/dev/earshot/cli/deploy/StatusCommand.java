@@ -2,6 +2,7 @@ package dev.earshot.cli.deploy;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Table;
+import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.InsecureOption;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
@@ -33,7 +34,7 @@ public final class StatusCommand extends Question {
 
     @Override
     protected Answer answer(Console console) {
-        GroupConfig group = GroupConfig.read(console.resolve(file));
+        GroupConfig group = GroupFileOptions.read(console, file);
         List<Contact> contacts = Contact.all(group, insecure.allowed);
         Contact.refuseMisfit(contacts);
         return answer(group, contacts);

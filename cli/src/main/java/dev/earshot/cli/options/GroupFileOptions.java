@@ -25,7 +25,12 @@ public final class GroupFileOptions {
 
     /** What the file says. */
     public GroupConfig read(Console console) {
-        return GroupConfig.read(console.resolve(file));
+        return read(console, file);
+    }
+
+    /** What a group file says; warnings go to stderr. */
+    public static GroupConfig read(Console console, Path file) {
+        return GroupConfig.read(console.resolve(file), warning -> console.err().println("warning: " + warning));
     }
 
     /** The classes of the option, or else those of the file. */

@@ -27,7 +27,7 @@ public final class WorkersOption {
 
     /** Connects to them. */
     public RemoteWorkers connect(Console console) {
-        GroupConfig group = GroupConfig.read(console.resolve(file));
+        GroupConfig group = GroupFileOptions.read(console, file);
         return new RemoteWorkers(group, group.tls(Tls.CLIENT, insecure.allowed, notice -> {}), console.err()::println);
     }
 }

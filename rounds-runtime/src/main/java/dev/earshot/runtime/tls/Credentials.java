@@ -1,6 +1,7 @@
 package dev.earshot.runtime.tls;
 
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,6 +35,11 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * The content of key files, checked: a key that fits a valid certificate with the right name, from a trusted authority.
  */
 record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
+    static final int MAX_BYTES = 4 << 20;
+
+    /** The first byte of a certificate that is not text. */
+    private static final byte DER_SEQUENCE = 0x30;
+
     private static final Pattern PKCS8 = Pattern.compile("-BEGIN PRIVATE KEY-+([^-]+)-");
     private static final char[] NO_PASSWORD = {};
 
@@ -53,6 +59,9 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, NO_PASSWORD);
             return new Credentials(keys.getKeyManagers(), trust);
+        } catch (StackOverflowError e) {
+            throw new RefusedException("the certificate " + files + " or its authority is nested too deep to be one;"
+                    + " give PEM files, or a PKCS#12 store and its password");
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
             throw new RefusedException("the certificate " + files + " or its key cannot be used: " + e.getMessage()
                     + "; give PEM files, or a PKCS#12 store and its password");
@@ -61,11 +70,23 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
 
     static byte[] content(Path file) {
         try {
+            if (Files.size(file) > MAX_BYTES || !Files.isRegularFile(file)) {
+                throw new RefusedException(file + " is not a regular file of at most " + (MAX_BYTES >> 20)
+                        + " MiB, which is the limit for keys and certificates; they are read for each connection");
+            }
             return Files.readAllBytes(file);
         } catch (IOException e) {
             throw new RefusedException(
                     "the file " + file + " cannot be read, which TLS needs; for tests, earshot certificates makes it");
         }
+    }
+
+    /** The content, in UTF-8 without a byte order mark if it is text. */
+    private static byte[] decoded(Path file) {
+        byte[] bytes = content(file);
+        return bytes.length == 0 || bytes[0] == DER_SEQUENCE
+                ? bytes
+                : TextFile.read(file, MAX_BYTES).getBytes(StandardCharsets.UTF_8);
     }
 
     private static void check(KeyFiles files, X509Certificate[] chain, X509ExtendedTrustManager trust, String name)
@@ -117,7 +138,7 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
     private static Certificate[] certificates(Path file) {
         try {
             Certificate[] all = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(content(file)))
+                    .generateCertificates(new ByteArrayInputStream(decoded(file)))
                     .toArray(new Certificate[0]);
             if (all.length == 0) {
                 throw new CertificateException("it is empty");
@@ -131,7 +152,7 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
     private static KeyStore.PrivateKeyEntry pem(KeyFiles files) throws GeneralSecurityException {
         Certificate[] chain = certificates(files.certificate());
         Path file = files.key().orElseThrow();
-        Matcher key = PKCS8.matcher(new String(content(file), StandardCharsets.US_ASCII));
+        Matcher key = PKCS8.matcher(new String(decoded(file), StandardCharsets.US_ASCII));
         if (!key.find()) {
             throw new RefusedException(
                     file + " has no key in unencrypted PKCS#8; convert it with openssl pkcs8 -topk8 -nocrypt");

@@ -4,6 +4,7 @@ import dev.earshot.runtime.core.RefusedException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.UnknownHostException;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +19,23 @@ import java.util.stream.Stream;
 public record Endpoint(String host, String bind, int port, int clientPort, int metricsPort) {
     /** Whether both addresses are literally loopback addresses; what a name resolves to may change. */
     public boolean isLoopback() {
-        return Stream.of(host, bind).allMatch(it -> it.matches("localhost|::1|127(\\.\\d{1,3}){3}"));
+        return Stream.of(host, bind).allMatch(it -> canonical(it).matches("0:0:0:0:0:0:0:1|127(\\.\\d{1,3}){3}"));
+    }
+
+    /** The host, spelt alike for all ways to write one address. No name is looked up. */
+    public String canonicalHost() {
+        return canonical(host);
+    }
+
+    private static String canonical(String address) {
+        try {
+            // in brackets, it is parsed and never looked up
+            return address.contains(":")
+                    ? InetAddress.getByName("[" + address + "]").getHostAddress()
+                    : address.equalsIgnoreCase("localhost") ? "127.0.0.1" : address;
+        } catch (UnknownHostException e) {
+            return address;
+        }
     }
 
     /** Says that a port of it cannot be listened on. */

@@ -52,12 +52,21 @@ public record GroupConfig(
     }
 
     /**
-     * Reads a HOCON file. Paths in it are relative to its folder.
+     * Reads a HOCON file. Paths in it are relative to its folder. Warnings go to the log of members.
      *
      * @throws RefusedException if it describes no group, with the line
      */
     public static GroupConfig read(Path file) {
-        return GroupFile.read(file);
+        return read(file, MemberLog::warn);
+    }
+
+    /**
+     * The same, with warnings for the caller, such as that an included file is missing.
+     *
+     * @throws RefusedException if it describes no group, with the line
+     */
+    public static GroupConfig read(Path file, Consumer<String> warnings) {
+        return GroupFile.read(file, warnings);
     }
 
     /** The number of members. */
@@ -67,12 +76,17 @@ public record GroupConfig(
 
     /** The names p0, p1, … */
     public List<String> processes() {
-        return IntStream.range(0, n()).mapToObj(p -> "p" + p).toList();
+        return holders().subList(0, n());
     }
 
     /** Who has a certificate: the processes, and then {@link Tls#CLIENT}. */
     public List<String> holders() {
-        return Stream.concat(processes().stream(), Stream.of(Tls.CLIENT)).toList();
+        return holders(n());
+    }
+
+    static List<String> holders(int n) {
+        return Stream.concat(IntStream.range(0, n).mapToObj(p -> "p" + p), Stream.of(Tls.CLIENT))
+                .toList();
     }
 
     /**

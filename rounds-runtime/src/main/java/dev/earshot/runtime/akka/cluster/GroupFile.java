@@ -3,8 +3,6 @@ package dev.earshot.runtime.akka.cluster;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigSyntax;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.notation.Policies;
@@ -24,18 +22,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A section of the file of a group, being read. */
 final class GroupFile {
+    static final int MAX_MEMBERS = 1_000;
+    static final int MAX_GROUPS = 1 << 20;
+    static final int MAX_INSTANCES = 1 << 20;
+    static final int MAX_RESULTS = 1 << 24;
+
     private static final int LAST_PORT = 65_535;
 
     private final Config section;
     private final Path folder;
+    private final Consumer<String> warnings;
 
-    private GroupFile(Config section, Path folder, String... keys) {
+    private GroupFile(Config section, Path folder, Consumer<String> warnings, String... keys) {
         this.section = section;
         this.folder = folder;
+        this.warnings = warnings;
         new TreeMap<>(section.root()).forEach((key, value) -> {
             if (!List.of(keys).contains(key)) {
                 throw new RefusedException(value.origin().description() + ": unknown key '" + key + "'"
@@ -44,18 +50,16 @@ final class GroupFile {
         });
     }
 
-    static GroupConfig read(Path file) {
+    static GroupConfig read(Path file, Consumer<String> warnings) {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
             throw new RefusedException(
                     "there is no file " + file + " to read; docs/deployment.md shows the file of a group");
         }
         try {
-            Config all = ConfigFactory.parseFile(
-                            file.toFile(), ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF))
-                    .resolve();
             return new GroupFile(
-                            all,
+                            Hocon.read(file, warnings),
                             file.toAbsolutePath().getParent(),
+                            warnings,
                             "name",
                             "members",
                             "protocol",
@@ -78,35 +82,42 @@ final class GroupFile {
         if (!name.matches("[a-z]([a-z0-9-]{0,61}[a-z0-9])?")) {
             throw bad("name", "it is lower-case letters, digits and hyphens, since it stands in certificates");
         }
-        String journal = text("journal", "journal");
+        List<Endpoint> members = members();
         return new GroupConfig(
                 name,
-                members(),
+                members,
                 code(),
-                journal.equals("none") ? Optional.empty() : Optional.of(folder.resolve(journal)),
+                path("journal", paths -> paths.journal(text("journal", GroupPaths.JOURNAL))),
                 section.hasPath("tls")
                         ? Optional.of(within("tls", "authority", "certificate", "key", "store", "password")
-                                .keys())
+                                .keys(GroupConfig.holders(members.size())))
                         : Optional.empty(),
                 within("policy", "timeout", "close", "catch-up", "synchronous").policy(),
-                number("groups", 1, 1 << 20),
-                number("most-instances", 1 << 12, 1 << 20),
-                number("results", 1 << 14, 1 << 24));
+                number("groups", 1, MAX_GROUPS),
+                number("most-instances", 1 << 12, MAX_INSTANCES),
+                number("results", 1 << 14, MAX_RESULTS));
     }
 
     private GroupFile within(String key, String... keys) {
-        return new GroupFile(section.hasPath(key) ? section.getConfig(key) : ConfigFactory.empty(), folder, keys);
+        return new GroupFile(
+                section.hasPath(key) ? section.getConfig(key) : ConfigFactory.empty(), folder, warnings, keys);
     }
 
     private List<Endpoint> members() {
         List<Endpoint> members = new ArrayList<>();
         Set<String> taken = new HashSet<>();
-        for (Config each : section.getConfigList("members")) {
-            Endpoint it = new GroupFile(each, folder, "host", "port", "client-port", "metrics-port", "bind").endpoint();
+        List<? extends Config> listed = section.getConfigList("members");
+        if (listed.size() > MAX_MEMBERS) {
+            throw new RefusedException(section.getValue("members").origin().description() + ": there are "
+                    + listed.size() + " members, and the limit is " + MAX_MEMBERS);
+        }
+        for (Config each : listed) {
+            Endpoint it = new GroupFile(each, folder, warnings, "host", "port", "client-port", "metrics-port", "bind")
+                    .endpoint();
             for (int port : new int[] {it.port(), it.clientPort(), it.metricsPort()}) {
-                if (port != 0 && !taken.add(it.host().replaceAll("^localhost$", "127.0.0.1") + ":" + port)) {
+                if (port != 0 && !taken.add(it.canonicalHost() + ":" + port)) {
                     throw new RefusedException(
-                            each.origin().description() + ": " + it.host() + ":" + port
+                            each.origin().description() + ": " + ClusterCarrier.host(it) + ":" + port
                                     + " is there twice; each member needs ports of its own, and its client-port is its port + 100 unless said");
                 }
             }
@@ -119,7 +130,7 @@ final class GroupFile {
     }
 
     private Endpoint endpoint() {
-        String host = section.getString("host").toLowerCase(Locale.ROOT);
+        String host = unbracketed("host").toLowerCase(Locale.ROOT);
         try {
             new URI(null, null, host, 1, null, null, null);
             if (!host.matches("[a-z0-9.:-]+") || host.matches("[0.:]+")) {
@@ -131,10 +142,23 @@ final class GroupFile {
         int port = number("port", section.getInt("port"), section.hasPath("client-port") ? LAST_PORT : LAST_PORT - 100);
         return new Endpoint(
                 host,
-                text("bind", host),
+                section.hasPath("bind") ? unbracketed("bind") : host,
                 port,
                 number("client-port", port + 100, LAST_PORT),
                 number("metrics-port", 0, LAST_PORT));
+    }
+
+    /** A name or an address; that of IPv6 may be in brackets, as in a URL. */
+    private String unbracketed(String key) {
+        return section.getString(key).strip().replaceFirst("^\\[([^:]*:.*)]$", "$1");
+    }
+
+    private int parameter(String key) {
+        double value = section.getDouble(key);
+        if (value != (int) value) {
+            throw bad(key, "it is a whole number");
+        }
+        return (int) value;
     }
 
     private GroupConfig.Code code() {
@@ -142,29 +166,42 @@ final class GroupFile {
         if (section.hasPath("parameters")) {
             section.getConfig("parameters")
                     .entrySet()
-                    .forEach(it -> parameters.put(it.getKey(), section.getInt("parameters." + it.getKey())));
+                    .forEach(it -> parameters.put(it.getKey(), parameter("parameters." + it.getKey())));
         }
         List<String> places = section.hasPath("classpath") ? section.getStringList("classpath") : List.of();
         return new GroupConfig.Code(
                 Optional.ofNullable(text("protocol", null)),
                 parameters,
-                places.stream().map(folder::resolve).toList());
+                places.stream()
+                        .map(place -> path("classpath", paths -> paths.file(place, List.of(""))))
+                        .toList());
     }
 
-    private KeyFiles keys() {
-        Path authority = folder.resolve(text("authority", "tls/authority.crt"));
+    private KeyFiles keys(List<String> holders) {
+        Path authority = file("authority", "tls/authority.crt", holders);
         if (!section.hasPath("store")) {
             return new KeyFiles(
                     authority,
-                    folder.resolve(text("certificate", "tls/{name}.crt")),
-                    Optional.of(folder.resolve(text("key", "tls/{name}.key"))),
+                    file("certificate", "tls/{name}.crt", holders),
+                    Optional.of(file("key", "tls/{name}.key", holders)),
                     "");
         }
         if (section.hasPath("certificate") || section.hasPath("key")) {
             throw bad("store", "a store stands in the place of certificate and key");
         }
-        return new KeyFiles(
-                authority, folder.resolve(section.getString("store")), Optional.empty(), section.getString("password"));
+        return new KeyFiles(authority, file("store", "", holders), Optional.empty(), section.getString("password"));
+    }
+
+    private Path file(String key, String byDefault, List<String> holders) {
+        return path(key, paths -> paths.file(text(key, byDefault), holders));
+    }
+
+    private <T> T path(String key, Function<GroupPaths, T> read) {
+        try {
+            return read.apply(new GroupPaths(folder, warning -> warnings.accept(about(key, warning))));
+        } catch (IllegalArgumentException e) {
+            throw bad(key, e.getMessage());
+        }
     }
 
     private RoundPolicy policy() {
@@ -201,7 +238,16 @@ final class GroupFile {
     }
 
     private RefusedException bad(String key, String why) {
-        return new RefusedException(section.getValue(key).origin().description() + ": " + key + " is '"
-                + section.getAnyRef(key) + "': " + why);
+        return new RefusedException(about(key, why));
+    }
+
+    private String about(String key, String what) {
+        return (section.getValue(key).origin().description() + ": " + key + " is '" + section.getAnyRef(key) + "': "
+                        + what)
+                .replace("\t", "\\t")
+                .replace("\n", "\\n")
+                .replace("\r", "\\r")
+                .replace("\b", "\\b")
+                .replace("\f", "\\f");
     }
 }

@@ -22,6 +22,10 @@ public final class MemberLog {
         LOG.info(line);
     }
 
+    static void warn(String line) {
+        LOG.warn(line);
+    }
+
     /** Logs a failure. */
     public static void warn(String line, Throwable failure) {
         LOG.warn(line, failure);
