@@ -11,9 +11,9 @@ import java.nio.file.Path;
 final class Golden {
     private Golden() {}
 
-    /** The text without the hashes of class files. */
+    /** The text without the hashes of class files and their origins, which {@link OwnClassTest} covers. */
     static String hashless(String text) {
-        return text.replaceAll("classes [0-9a-f]{12}", "classes <hash>");
+        return text.replaceAll("classes [0-9a-f]{12} from .+", "classes <hash>");
     }
 
     /** Compares; hashes of class files, which differ between compilers, are left out. */

@@ -2,6 +2,7 @@ package dev.earshot.verifier;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.loading.Specifications;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.bytecode.Reader;
@@ -161,6 +162,7 @@ public final class Verifier {
         List<String> notes = new ArrayList<>(reading.notes());
         notes.addAll(compared.notes());
         notes.addAll(verdicts.notes());
+        notes.addAll(Specifications.leftOut(protocol.type()));
         leftOut(whole, system).ifPresent(notes::add);
         Optional<SecondOpinion> opinion =
                 second.map(solver -> opinion(workers, solver, judgement.proofs(), verdicts.decided()));
@@ -263,6 +265,7 @@ public final class Verifier {
             long start) {
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("classes", protocol.identity());
+        environment.put("origin", protocol.origin());
         environment.put("solver", Prover.version());
         environment.put(
                 "seed", Integer.toString(options.proving().attempts().get(0).seed()));

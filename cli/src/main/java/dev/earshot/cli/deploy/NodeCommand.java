@@ -6,6 +6,7 @@ import dev.earshot.cli.console.Interruption;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Help;
+import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.node.Member;
@@ -59,6 +60,9 @@ public final class NodeCommand implements Command {
                 .firstStart(first)
                 .notices(console.err()::println)
                 .join(group, process);
+        console.err()
+                .println(process + " runs " + algorithm.type().getName() + ", "
+                        + AnswerFormat.classes(algorithm.identity(), algorithm.origin()));
         try {
             Interruption.serve(
                     () -> {

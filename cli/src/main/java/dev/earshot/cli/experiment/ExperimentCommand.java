@@ -263,6 +263,11 @@ public final class ExperimentCommand extends Question {
         environment.put("commit", Commit.of(console.directory()).orElse("unknown"));
         environment.putAll(Origin.machine());
         experiment.origins().forEach((name, hash) -> environment.put("content of " + name, hash));
+        for (Setting setting : experiment.settings()) {
+            environment.put(
+                    "origin of " + setting.protocol().type().getName(),
+                    setting.protocol().origin());
+        }
         return environment;
     }
 }

@@ -1,11 +1,13 @@
 package dev.earshot.cli.explore;
 
+import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.report.TestSuite;
 import dev.earshot.verifier.report.TestSuite.Case;
 import dev.earshot.verifier.report.TestSuite.Kind;
 import dev.earshot.verifier.report.TestSuite.Problem;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +33,9 @@ final class ExplorationTests {
 
     /** The tests of one protocol; all of its time is its own, as claims are checked together. */
     static TestSuite suite(Protocol<?> protocol, Duration time, Map<String, String> asked, List<Case> cases) {
-        return new TestSuite(protocol.type().getName(), time, asked, cases);
+        Map<String, String> properties = new LinkedHashMap<>(asked);
+        properties.put(AnswerFormat.ORIGIN, protocol.origin());
+        return new TestSuite(protocol.type().getName(), time, properties, cases);
     }
 
     /** The tests of a protocol that the search did not come to. */

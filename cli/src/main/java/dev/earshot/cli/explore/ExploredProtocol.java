@@ -39,6 +39,6 @@ sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRu
     static String headline(String strength, Protocol<?> protocol, Duration time) {
         return strength + "   " + protocol.name() + Words.parameters(protocol) + "   "
                 + String.format(Locale.ROOT, "%.2f s", time.toNanos() / 1e9)
-                + ", " + AnswerFormat.classes(protocol.identity());
+                + ", " + AnswerFormat.classes(protocol.identity(), protocol.origin());
     }
 }

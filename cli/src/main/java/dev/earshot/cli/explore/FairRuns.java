@@ -67,7 +67,7 @@ record FairRuns(
                 + Words.parameters(protocol) + "   for ever"
                 + (always.isEmpty() ? "" : ", always " + String.join(" and ", always))
                 + (again.isEmpty() ? "" : ", again and again " + String.join(" and ", again))
-                + "   " + AnswerFormat.classes(protocol.identity());
+                + "   " + AnswerFormat.classes(protocol.identity(), protocol.origin());
     }
 
     @Override

@@ -2,15 +2,19 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.protocols.Catalog;
+import dev.earshot.protocols.Entry;
+import dev.earshot.specs.loading.CompiledProtocols;
+import dev.earshot.specs.loading.CompiledProtocols.Found;
+import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.File;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,16 +24,25 @@ public final class ClassPath {
     private static final String LOADER = "--classpath";
 
     private final String text;
+    private final Map<Path, String> places;
     private final ClassLoader loader;
 
-    private ClassPath(String text, ClassLoader loader) {
+    private ClassPath(String text, Map<Path, String> places) {
         this.text = text;
-        this.loader = loader;
+        this.places = places;
+        if (places.isEmpty()) {
+            this.loader = ClassPath.class.getClassLoader();
+        } else {
+            // open as long as the process: classes come when they are first used
+            this.loader = new SteadyLoader(LOADER, places, ClassPath.class.getClassLoader());
+            // enable assertions in the operator's code
+            loader.setDefaultAssertionStatus(true);
+        }
     }
 
     /** No classes but those of Earshot. */
     static ClassPath empty() {
-        return new ClassPath("", ClassPath.class.getClassLoader());
+        return new ClassPath("", Map.of());
     }
 
     /**
@@ -38,7 +51,7 @@ public final class ClassPath {
      * @throws InputException if there is none at a place
      */
     static ClassPath of(String text, Console console) {
-        List<URL> places = new ArrayList<>();
+        Map<Path, String> places = new LinkedHashMap<>();
         for (String entry : text.split(File.pathSeparator, -1)) {
             try {
                 Path place = console.resolve(Path.of(entry));
@@ -47,26 +60,40 @@ public final class ClassPath {
                             + "', where there is no folder or jar to read; give folders of class files and jars, separated by '"
                             + File.pathSeparator + "'");
                 }
-                places.add(place.toUri().toURL());
-            } catch (InvalidPathException | MalformedURLException e) {
+                places.putIfAbsent(place, entry);
+            } catch (InvalidPathException e) {
                 throw new InputException("--classpath names '" + entry + "', which cannot be a path", e);
             }
         }
-        // open as long as the process: classes come when they are first used
-        URLClassLoader loader = new SteadyLoader(LOADER, places.toArray(URL[]::new), ClassPath.class.getClassLoader());
-        // enable assertions in the operator's code
-        loader.setDefaultAssertionStatus(true);
-        return new ClassPath(text, loader);
+        return new ClassPath(text, places);
     }
 
     /**
-     * The class with this name as {@link Class#getName} gives it, if there is one.
+     * The process classes on the path that have this simple name, in upper or lower case.
+     *
+     * @throws InputException if a place cannot be read
+     */
+    List<Found> named(String simpleName) {
+        try {
+            return CompiledProtocols.in(
+                    List.copyOf(places.keySet()),
+                    loader,
+                    name -> name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1)
+                            .equalsIgnoreCase(simpleName));
+        } catch (UncheckedIOException e) {
+            throw new InputException("--classpath: " + e.getMessage() + "; give folders of class files and jars", e);
+        }
+    }
+
+    /**
+     * The class with this name as {@link Class#getName} gives it, if there is one. It is the class of the
+     * catalogue only if the path changes neither that class nor one that it uses.
      *
      * @throws InputException if there is one that cannot be loaded
      */
     public Optional<Class<?>> find(String name) {
         try {
-            return Optional.of(Class.forName(name, true, loader));
+            return Optional.of(ofCatalogueIfSame(Class.forName(name, true, loader)));
         } catch (ClassNotFoundException e) {
             return Optional.empty();
         } catch (ExceptionInInitializerError e) {
@@ -82,6 +109,17 @@ public final class ClassPath {
                             + " or older, with all it uses on --classpath",
                     e);
         }
+    }
+
+    private static Class<?> ofCatalogueIfSame(Class<?> type) {
+        for (Entry entry : Catalog.entries()) {
+            Class<?> own = entry.type();
+            if (own.getName().equals(type.getName())
+                    && (own == type || CodeIdentity.of(own).equals(CodeIdentity.of(type)))) {
+                return own;
+            }
+        }
+        return type;
     }
 
     private static String where(Throwable thrown) {

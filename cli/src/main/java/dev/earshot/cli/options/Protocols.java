@@ -28,7 +28,11 @@ public final class Protocols {
                     + (all ? "--all is what earshot list prints: " : "")
                     + "name your own classes, as in dev.you.Algorithm");
         }
-        Set<String> chosen = new LinkedHashSet<>(all ? Catalog.names() : List.of());
+        Set<String> chosen = new LinkedHashSet<>();
+        for (Entry entry : all ? Catalog.entries() : List.<Entry>of()) {
+            // a simple name could mean another class of the path
+            chosen.add(path.text == null ? entry.name() : entry.type().getName());
+        }
         chosen.addAll(names);
         if (chosen.isEmpty()) {
             throw new InputException("no protocol is given; name one that earshot list prints, or say --all");
@@ -37,19 +41,37 @@ public final class Protocols {
     }
 
     /**
-     * The class of the algorithm with this name: one of the catalogue, or a class on the path.
+     * The class of the algorithm with this name: the class of that full name, else the one on the path with that simple name, else the one of the catalogue.
      *
-     * @throws InputException if there is none
+     * @throws InputException if there is none, or several on the path
      */
     public static Class<?> find(String name, ClassPath path) {
-        Optional<Class<?>> known = Catalog.find(name).map(Entry::type);
-        return known.or(() -> path.find(name))
+        return path.find(name)
+                .or(() -> bySimpleName(name, path))
+                .or(() -> Catalog.find(name)
+                        .flatMap(entry -> path.find(entry.type().getName())))
                 .orElseThrow(() -> new InputException("unknown protocol '" + name + "'"
                         + Nearest.question(name, Catalog.names())
                         + (path.toString().isEmpty()
                                 ? "; see earshot list, or name a class of your own and say with --classpath where it is"
                                 : "; there is no such class on --classpath " + path
                                         + " either; give its full name, as in dev.you.Algorithm")));
+    }
+
+    private static Optional<Class<?>> bySimpleName(String name, ClassPath path) {
+        if (name.contains(".")) {
+            return Optional.empty();
+        }
+        List<Class<?>> own = path.named(name).stream()
+                .flatMap(found -> path.find(found.name()).stream())
+                .filter(type -> Catalog.entries().stream().noneMatch(entry -> entry.type() == type))
+                .toList();
+        if (own.size() > 1) {
+            throw new InputException("'" + name + "' is the name of " + own.size() + " classes on --classpath " + path
+                    + "; give one of their full names: "
+                    + String.join(", ", own.stream().map(Class::getName).toList()));
+        }
+        return own.stream().findFirst();
     }
 
     /** The parameters that the catalogue gives the class in a group of n; none if the class is not of the catalogue. */
@@ -92,11 +114,12 @@ public final class Protocols {
         }
     }
 
-    /** The first members of all data about an algorithm: which one it is, and the hash of its class files. */
+    /** The first members of all data about an algorithm: which one it is, the hash of its class files, and their origin. */
     public static Map<String, Object> named(Protocol<?> protocol) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("protocol", protocol.type().getName());
         data.put(AnswerFormat.CLASSES, protocol.identity());
+        data.put(AnswerFormat.ORIGIN, protocol.origin());
         data.put("parameters", protocol.parameters());
         return data;
     }

@@ -19,7 +19,12 @@ public enum AnswerFormat {
         public String write(String command, Answer answer) {
             StringBuilder text = new StringBuilder(answer.text());
             if (answer.data().get(CLASSES) instanceof String hash) {
-                text.append("  ").append(classes(hash)).append('\n');
+                text.append("  ")
+                        .append(
+                                answer.data().get(ORIGIN) instanceof String origin
+                                        ? classes(hash, origin)
+                                        : classes(hash))
+                        .append('\n');
             }
             text.append("RESULT");
             answer.summary()
@@ -48,6 +53,9 @@ public enum AnswerFormat {
     /** The key for the hash of the class files, which has 64 hexadecimal digits. */
     public static final String CLASSES = "classes";
 
+    /** The key for where the class came from: the catalogue, or a folder or jar. */
+    public static final String ORIGIN = "origin";
+
     private static final int SHOWN = 12;
 
     /** The version of the JSON format; it changes when a field changes its meaning or is removed. */
@@ -56,6 +64,11 @@ public enum AnswerFormat {
     /** The hash of the class files, short enough for people to compare, as in {@code classes 7da0b55c2f81}. */
     public static String classes(String hash) {
         return CLASSES + " " + hash.substring(0, SHOWN);
+    }
+
+    /** The same with their origin, as in {@code classes 7da0b55c2f81 from the catalogue}. */
+    public static String classes(String hash, String origin) {
+        return classes(hash) + " from " + origin;
     }
 
     /** The whole text of an answer, ending in a newline. */

@@ -8,6 +8,7 @@ import dev.earshot.cli.options.ParameterOption;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Extract;
@@ -62,6 +63,7 @@ public final class ShowCommand extends Question {
         Extract extract = Extract.of(SourceFolders.reader(console.directory()), protocol);
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("protocol", type.getName());
+        data.put(AnswerFormat.ORIGIN, protocol.origin());
         data.put("refusals", extract.refusals().stream().map(it -> it.text()).toList());
         data.put("relations", extract.relations().lines().toList());
         return extract.refusals().isEmpty() ? shown(console, protocol, extract, data) : refused(extract, data);
@@ -86,6 +88,7 @@ public final class ShowCommand extends Question {
             scripts += folder == null ? 0 : files.get(i).size();
         }
         data.put("obligations", obligations);
+        data.put(AnswerFormat.CLASSES, protocol.identity());
         String text = extract.relations() + "\n" + Words.count(goals.size(), "obligation") + "\n" + Table.of(rows)
                 + (folder == null
                         ? ""

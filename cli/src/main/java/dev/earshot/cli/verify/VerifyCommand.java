@@ -4,7 +4,6 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption.Work;
 import dev.earshot.cli.console.Recordings;
-import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
@@ -34,7 +33,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,13 +204,18 @@ public final class VerifyCommand implements Command {
             throw new InputException("-P " + parameters.get(0) + " is for one protocol, but " + chosen.size()
                     + " are given; verify the one with parameters on its own");
         }
-        leftOut().forEach(entry -> chosen.remove(entry.name()));
-        ClassPath path = classPath.get(console);
-        Set<Class<?>> types = new LinkedHashSet<>();
-        chosen.forEach(name -> types.add(Protocols.findProvable(name, path)));
+        leftOut()
+                .forEach(entry ->
+                        chosen.removeAll(List.of(entry.name(), entry.type().getName())));
+        Map<String, Class<?>> types = new LinkedHashMap<>();
+        for (String name : chosen) {
+            // a loader for each, so that its cached report depends only on what was loaded for it
+            Class<?> type = Protocols.findProvable(name, classPath.get(console));
+            types.putIfAbsent(type.getName(), type);
+        }
         ParameterOption values = new ParameterOption(parameters);
         List<Protocol<?>> protocols = new ArrayList<>();
-        types.forEach(type -> protocols.add(Protocols.make(type, values.forSomeGroup(type))));
+        types.values().forEach(type -> protocols.add(Protocols.make(type, values.forSomeGroup(type))));
         protocols.forEach(protocol -> Stated.requireClaims(claims, "--claim", protocol));
         return protocols;
     }
@@ -222,6 +225,7 @@ public final class VerifyCommand implements Command {
         return Catalog.entries().stream()
                 .filter(entry -> all && entry.unproved().isPresent())
                 .filter(entry -> names.stream().noneMatch(entry.name()::equalsIgnoreCase))
+                .filter(entry -> !names.contains(entry.type().getName()))
                 .toList();
     }
 

@@ -1,8 +1,8 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
-import java.io.ByteArrayInputStream;
-import java.io.DataInputStream;
+import dev.earshot.specs.loading.ClassOrigin;
+import dev.earshot.specs.loading.ConstantPool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -29,11 +28,6 @@ import java.util.function.Predicate;
  * its fields, methods or types is referred to. The same classes compiled by another compiler have another hash.
  */
 public final class CodeIdentity {
-    private static final int CLASS = 7;
-    private static final int FIELD = 9;
-    private static final int INTERFACE_METHOD = 11;
-    private static final int UTF8 = 1;
-
     /** What was read of a class: the hash, and the classes whose files went into it. */
     private record Read(String hash, List<Class<?>> classes) {}
 
@@ -63,6 +57,11 @@ public final class CodeIdentity {
     /** SHA-256, as 64 hexadecimal digits; always the same for a given class. */
     public static String of(Class<?> type) {
         return KNOWN.get(type).hash();
+    }
+
+    /** Where the class and the classes that it uses were loaded from. */
+    static String origin(Class<?> type) {
+        return ClassOrigin.of(type, KNOWN.get(type).classes());
     }
 
     /** The hash of one of Earshot's own classes and the Earshot classes that it uses, without other libraries. */
@@ -151,99 +150,10 @@ public final class CodeIdentity {
         try (InputStream stream = type.getResourceAsStream(resource)) {
             byte[] bytes = stream == null ? new byte[0] : stream.readAllBytes();
             files.put(type.getName(), bytes);
-            return bytes.length == 0 ? Set.of() : names(bytes);
+            return bytes.length == 0 ? Set.of() : ConstantPool.of(bytes).used();
         } catch (IOException e) {
             files.put(type.getName(), new byte[0]);
             return Set.of();
         }
-    }
-
-    /**
-     * The names of classes in the constant pool (The Java Virtual Machine Specification, 4.4), and perhaps strings that
-     * are not class names. Every nested class lists its enclosing classes (4.7.6); these count only if it uses them.
-     */
-    private static Set<String> names(byte[] file) throws IOException {
-        DataInputStream in = new DataInputStream(new ByteArrayInputStream(file));
-        in.skipBytes(8);
-        int count = in.readUnsignedShort();
-        String[] texts = new String[count];
-        int[] classes = new int[count];
-        Set<Integer> used = new HashSet<>();
-        for (int i = 1; i < count; i++) {
-            int tag = in.readUnsignedByte();
-            if (tag == UTF8) {
-                texts[i] = in.readUTF();
-            } else if (tag == CLASS) {
-                classes[i] = in.readUnsignedShort();
-            } else if (tag >= FIELD && tag <= INTERFACE_METHOD) {
-                used.add(in.readUnsignedShort());
-                in.skipBytes(2);
-            } else {
-                in.skipBytes(size(tag));
-                // a long or a double takes two places
-                i += tag == 5 || tag == 6 ? 1 : 0;
-            }
-        }
-        in.skipBytes(2);
-        String own = texts[classes[in.readUnsignedShort()]];
-        used.add(in.readUnsignedShort());
-        for (int interfaces = in.readUnsignedShort(); interfaces > 0; interfaces--) {
-            used.add(in.readUnsignedShort());
-        }
-        Set<String> names = new LinkedHashSet<>();
-        for (int i = 0; i < count; i++) {
-            if (classes[i] > 0 && (used.contains(i) || !own.startsWith(texts[classes[i]] + "$"))) {
-                names.add(texts[classes[i]]);
-            }
-        }
-        for (String text : texts) {
-            for (int at = text == null ? -1 : text.indexOf('L'); at >= 0; at = text.indexOf('L', at + 1)) {
-                addType(text, at + 1, names);
-            }
-        }
-        return names;
-    }
-
-    /**
-     * Adds the class whose name begins there, if the text is a descriptor or a generic signature (4.3.2, 4.7.9.1), and
-     * the classes around it: {@code p/Outer<TT;>.Inner;} names two.
-     */
-    private static void addType(String text, int start, Set<String> names) {
-        StringBuilder name = new StringBuilder();
-        for (int i = start; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == ';' || c == '.' || c == '<') {
-                names.add(name.toString());
-            }
-            if (c == ';') {
-                return;
-            }
-            if (c == '<') {
-                i = closing(text, i);
-            } else {
-                name.append(c == '.' ? '$' : c);
-            }
-        }
-    }
-
-    /** Where the angle bracket is closed, or the end of a text that is no signature. */
-    private static int closing(String text, int start) {
-        int depth = 0;
-        for (int i = start; i < text.length(); i++) {
-            depth += text.charAt(i) == '<' ? 1 : text.charAt(i) == '>' ? -1 : 0;
-            if (depth == 0) {
-                return i;
-            }
-        }
-        return text.length();
-    }
-
-    private static int size(int tag) {
-        return switch (tag) {
-            case 5, 6 -> 8;
-            case 3, 4, 12, 17, 18 -> 4;
-            case 15 -> 3;
-            default -> 2;
-        };
     }
 }

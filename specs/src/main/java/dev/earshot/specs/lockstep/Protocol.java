@@ -16,6 +16,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.loading.Specifications;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -69,7 +70,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);
         this.spec = new Spec<>(rounds);
-        Optional<Specification<? super P>> chosen = specification.or(() -> nested(type));
+        Optional<Specification<? super P>> chosen =
+                specification.or(() -> Specifications.of(type).map(Protocol::<P>specification));
         chosen.ifPresent(it -> ((Specification<P>) it).specify(spec));
         this.altered = spec.assumptions().stream()
                 .anyMatch(assumption -> assumption
@@ -87,8 +89,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The algorithm whose processes the supplier makes, with the specification nested in its class or in the nearest
-     * superclass that has one, if any.
+     * The algorithm whose processes the supplier makes, with the specification that {@link Specifications#of}
+     * finds for its class, if any.
      *
      * @throws ProtocolException if the class breaks a rule of the model
      */
@@ -194,27 +196,14 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     @SuppressWarnings("unchecked")
-    private static <P> Optional<Specification<? super P>> nested(Class<? super P> type) {
-        List<Class<?>> found = new ArrayList<>();
-        for (Class<?> inner : type.getDeclaredClasses()) {
-            if (Specification.class.isAssignableFrom(inner)) {
-                found.add(inner);
-            }
-        }
-        if (found.size() > 1) {
-            throw new ProtocolException(type.getName() + " has more than one nested Specification: "
-                    + found.stream().map(Class::getSimpleName).sorted().toList() + "; keep one");
-        }
-        if (found.isEmpty()) {
-            return type == RoundProcess.class ? Optional.empty() : nested(type.getSuperclass());
-        }
+    private static <P> Specification<? super P> specification(Class<?> nested) {
         try {
-            Constructor<?> constructor = found.get(0).getDeclaredConstructor();
+            Constructor<?> constructor = nested.getDeclaredConstructor();
             constructor.setAccessible(true);
-            return Optional.of((Specification<? super P>) make(constructor));
+            return (Specification<? super P>) make(constructor);
         } catch (NoSuchMethodException e) {
             throw new ProtocolException(
-                    found.get(0).getName() + " is to be a static class with a constructor without parameters", e);
+                    nested.getName() + " is to be a static class with a constructor without parameters", e);
         }
     }
 
@@ -300,6 +289,14 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      */
     public String identity() {
         return CodeIdentity.of(type);
+    }
+
+    /**
+     * Where its class was loaded from: {@code the catalogue}, or a folder or jar. Classes of the catalogue that the user
+     * has replaced follow, as in {@code the catalogue, with Ate from target/classes}.
+     */
+    public String origin() {
+        return CodeIdentity.origin(type);
     }
 
     /** The simple name of its class. */

@@ -26,7 +26,7 @@ final class HtmlProtocol {
         page.open("section", "aria-labelledby", anchor, "class", "protocol").line();
         page.element("h2", report.protocol(), "id", anchor).line();
         page.open("p", "class", "muted").element("code", report.className());
-        page.text(" · " + Columns.time(report.time()));
+        page.text(TextReport.origin(report) + " · " + Columns.time(report.time()));
         Report.Validation validation = report.validation();
         if (validation.random() > 0) {
             page.text(" · relations compared with the running code in " + Columns.number(validation.random())

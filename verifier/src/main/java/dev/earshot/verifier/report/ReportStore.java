@@ -1,6 +1,7 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.specs.lockstep.CodeIdentity;
+import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -10,6 +11,7 @@ import dev.earshot.verifier.store.ProverCode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +58,8 @@ public final class ReportStore {
         return place(type, parameters, options, claims)
                 .flatMap(KeptText::read)
                 .flatMap(new StoredReport(type)::read)
-                .map(report -> remembered(report, Duration.ofNanos(System.nanoTime() - start)));
+                .map(report -> remembered(
+                        report, Protocol.of(type, parameters).origin(), Duration.ofNanos(System.nanoTime() - start)));
     }
 
     /** Stores a report if it is fully successful and no solver check timed out. */
@@ -85,7 +88,10 @@ public final class ReportStore {
                 new TreeSet<>(claims).stream().map(KeptText::hash).toList().toString()))));
     }
 
-    private static Report remembered(Report report, Duration time) {
+    private static Report remembered(Report report, String origin, Duration time) {
+        // the same class files may be in another place today
+        Map<String, String> environment = new LinkedHashMap<>(report.environment());
+        environment.put("origin", origin);
         List<String> notes = new ArrayList<>(report.notes());
         notes.add(UNCHANGED);
         return new Report(
@@ -99,7 +105,7 @@ public final class ReportStore {
                 report.validation(),
                 report.explored(),
                 report.stoppedByClock(),
-                report.environment(),
+                environment,
                 report.secondOpinion(),
                 time);
     }

@@ -81,7 +81,13 @@ final class TextReport {
     /** Of which class files it is, short enough for people to compare; nothing if that is not known. */
     private static String classes(Report report) {
         String hash = report.environment().getOrDefault("classes", "");
-        return hash.length() < SHOWN ? "" : ", classes " + hash.substring(0, SHOWN);
+        return hash.length() < SHOWN ? "" : ", classes " + hash.substring(0, SHOWN) + origin(report);
+    }
+
+    /** As in {@code " from the catalogue"}; nothing if that is not known. */
+    static String origin(Report report) {
+        String origin = report.environment().get("origin");
+        return origin == null ? "" : " from " + origin;
     }
 
     /** A refusal with its place where its text does not begin with it. */

@@ -14,6 +14,7 @@ import dev.earshot.runtime.faults.Operated;
 import dev.earshot.runtime.node.Member;
 import dev.earshot.runtime.node.Probe;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.loading.ClassPathLoader;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
@@ -23,7 +24,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,8 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
             for (String place : order.classPath()) {
                 places.add(URI.create(place).toURL());
             }
-            ClassLoader classes = new URLClassLoader(places.toArray(URL[]::new));
+            ClassLoader classes =
+                    new ClassPathLoader("--classpath", places.toArray(URL[]::new), Child.class.getClassLoader());
             classes.setDefaultAssertionStatus(true);
             Setting setting = order.setting().read(new Models(classes, Path.of(order.directory())));
             new Child<>(setting.protocol(), Integer.parseInt(args[1]), order.seed(), new FileOutputStream(args[2]))

@@ -1,0 +1,145 @@
+package dev.earshot.specs.loading;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.IntPredicate;
+
+/**
+ * The classes that a class file names (The Java Virtual Machine Specification, 4.4), by their internal names. It reads
+ * files of any version.
+ */
+public final class ConstantPool {
+    private static final int CLASS = 7;
+    private static final int FIELD = 9;
+    private static final int INTERFACE_METHOD = 11;
+    private static final int UTF8 = 1;
+
+    private final String[] texts;
+    private final int[] classes;
+    private final Set<Integer> used = new HashSet<>();
+    private final String own;
+    private final String superclass;
+
+    private ConstantPool(DataInputStream in) throws IOException {
+        in.skipBytes(8);
+        int count = in.readUnsignedShort();
+        texts = new String[count];
+        classes = new int[count];
+        for (int i = 1; i < count; i++) {
+            int tag = in.readUnsignedByte();
+            if (tag == UTF8) {
+                texts[i] = in.readUTF();
+            } else if (tag == CLASS) {
+                classes[i] = in.readUnsignedShort();
+            } else if (tag >= FIELD && tag <= INTERFACE_METHOD) {
+                used.add(in.readUnsignedShort());
+                in.skipBytes(2);
+            } else {
+                in.skipBytes(size(tag));
+                // a long or a double takes two places
+                i += tag == 5 || tag == 6 ? 1 : 0;
+            }
+        }
+        in.skipBytes(2);
+        own = className(in.readUnsignedShort());
+        int above = in.readUnsignedShort();
+        superclass = above == 0 ? "" : className(above);
+        used.add(above);
+        for (int interfaces = in.readUnsignedShort(); interfaces > 0; interfaces--) {
+            used.add(in.readUnsignedShort());
+        }
+    }
+
+    /**
+     * Reads a class file.
+     *
+     * @throws IOException if it is none
+     */
+    public static ConstantPool of(byte[] file) throws IOException {
+        return new ConstantPool(new DataInputStream(new ByteArrayInputStream(file)));
+    }
+
+    private String className(int index) throws IOException {
+        if (index >= classes.length || classes[index] >= texts.length || texts[classes[index]] == null) {
+            throw new IOException("entry " + index + " of the constant pool is no class");
+        }
+        return texts[classes[index]];
+    }
+
+    /** The superclass; empty for {@code Object}. */
+    String superclass() {
+        return superclass;
+    }
+
+    /** All classes, and perhaps strings that are not class names. */
+    public Set<String> all() {
+        return names(index -> true);
+    }
+
+    /** The same without the enclosing classes that are only listed (4.7.6), and not used. */
+    public Set<String> used() {
+        return names(index -> used.contains(index) || !own.startsWith(texts[classes[index]] + "$"));
+    }
+
+    private Set<String> names(IntPredicate counts) {
+        Set<String> names = new LinkedHashSet<>();
+        for (int i = 0; i < classes.length; i++) {
+            if (classes[i] > 0 && counts.test(i)) {
+                names.add(texts[classes[i]]);
+            }
+        }
+        for (String text : texts) {
+            for (int at = text == null ? -1 : text.indexOf('L'); at >= 0; at = text.indexOf('L', at + 1)) {
+                addType(text, at + 1, names);
+            }
+        }
+        return names;
+    }
+
+    /**
+     * Adds the class whose name begins there, if the text is a descriptor or a generic signature (4.3.2, 4.7.9.1), and
+     * the classes around it: {@code p/Outer<TT;>.Inner;} names two.
+     */
+    private static void addType(String text, int start, Set<String> names) {
+        StringBuilder name = new StringBuilder();
+        for (int i = start; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == ';' || c == '.' || c == '<') {
+                names.add(name.toString());
+            }
+            if (c == ';') {
+                return;
+            }
+            if (c == '<') {
+                i = closing(text, i);
+            } else {
+                name.append(c == '.' ? '$' : c);
+            }
+        }
+    }
+
+    /** Where the angle bracket is closed, or the end of a text that is no signature. */
+    private static int closing(String text, int start) {
+        int depth = 0;
+        for (int i = start; i < text.length(); i++) {
+            depth += text.charAt(i) == '<' ? 1 : text.charAt(i) == '>' ? -1 : 0;
+            if (depth == 0) {
+                return i;
+            }
+        }
+        return text.length();
+    }
+
+    private static int size(int tag) {
+        return switch (tag) {
+            case 5, 6 -> 8;
+            case 3, 4, 12, 17, 18 -> 4;
+            case 15 -> 3;
+            default -> 2;
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package dev.earshot.specs.loading;
+
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.Specification;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The rule that gives a protocol its claims. */
+public final class Specifications {
+    private Specifications() {}
+
+    /**
+     * The specification nested in the class or in its nearest superclass that has one. If no class has one, it is the
+     * one nested in the most specific interface.
+     *
+     * @throws ProtocolException if there is more than one to choose from
+     */
+    public static Optional<Class<?>> of(Class<?> process) {
+        for (Class<?> type = process; type != null; type = type.getSuperclass()) {
+            List<Class<?>> found = nestedIn(type);
+            if (found.size() > 1) {
+                throw new ProtocolException(type.getName() + " has more than one nested Specification: "
+                        + found.stream().map(Class::getSimpleName).sorted().toList() + "; keep one");
+            }
+            if (!found.isEmpty()) {
+                return Optional.of(found.get(0));
+            }
+        }
+        List<Class<?>> found = inInterfaces(process);
+        if (found.size() > 1) {
+            throw new ProtocolException(process.getName() + " inherits more than one Specification from interfaces: "
+                    + found.stream().map(Class::getName).sorted().toList()
+                    + "; give it one of its own, which may call those");
+        }
+        return found.stream().findFirst();
+    }
+
+    /**
+     * A sentence for each specification of an interface that loses to one of a superclass. The author of the superclass
+     * cannot have meant to replace it.
+     */
+    public static List<String> leftOut(Class<?> process) {
+        Class<?> holder = process;
+        while (holder != null && nestedIn(holder).isEmpty()) {
+            holder = holder.getSuperclass();
+        }
+        if (holder == null) {
+            return List.of();
+        }
+        Class<?> winner = holder;
+        return inInterfaces(process).stream()
+                .filter(other -> !other.getDeclaringClass().isAssignableFrom(winner))
+                .map(other -> "the claims of " + other.getName() + " are left out: those of the superclass "
+                        + winner.getName() + " come first; give " + process.getSimpleName()
+                        + " a Specification of its own that calls both")
+                .toList();
+    }
+
+    private static List<Class<?>> inInterfaces(Class<?> process) {
+        Set<Class<?>> holders = new LinkedHashSet<>();
+        addInterfaces(process, holders);
+        holders.removeIf(type -> nestedIn(type).isEmpty());
+        return holders.stream()
+                .filter(type -> holders.stream().noneMatch(other -> other != type && type.isAssignableFrom(other)))
+                .flatMap(type -> nestedIn(type).stream())
+                .toList();
+    }
+
+    private static void addInterfaces(Class<?> type, Set<Class<?>> found) {
+        for (Class<?> each : type.getInterfaces()) {
+            if (found.add(each)) {
+                addInterfaces(each, found);
+            }
+        }
+        if (type.getSuperclass() != null) {
+            addInterfaces(type.getSuperclass(), found);
+        }
+    }
+
+    private static List<Class<?>> nestedIn(Class<?> type) {
+        return Stream.of(type.getDeclaredClasses())
+                .filter(Specification.class::isAssignableFrom)
+                .toList();
+    }
+}
