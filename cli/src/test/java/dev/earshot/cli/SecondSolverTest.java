@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,72 @@ class SecondSolverTest {
             #!/bin/sh
             if grep -q '(< x x)' "$1"; then printf 'unsat\\nsat\\n'; exit; fi
             for i in $(grep '(check-sat)' "$1"); do echo ANSWER; done
+            """;
+
+    /** Its names are commands and functions of solvers, or are beyond ASCII. */
+    private static final String NAMES = """
+            import dev.earshot.specs.*;
+            import java.util.List;
+
+            public final class Names extends RoundProcess<Integer, Integer> {
+                enum Bool { exit, pop, \\u00e4, \\u00f6 }
+
+                record tuple(int match, boolean as) {}
+
+                @Parameter("a threshold") final int reset;
+                int echo, update, exp, $, gr\\u00f6\\u00dfe, gr\\u00fc\\u00dfe, \\u5024;
+                Bool bag = Bool.exit;
+                tuple set = new tuple(0, false);
+
+                public Names(int reset) {
+                    this.reset = reset;
+                }
+
+                @Override
+                protected void init(Integer input) {}
+
+                @Override
+                public java.util.Optional<Integer> output() {
+                    return java.util.Optional.of(echo);
+                }
+
+                @Override
+                protected List<Round<?>> rounds() {
+                    return List.of(new push());
+                }
+
+                final class push extends Round<Integer> {
+                    @Override
+                    public void send(Outbox<Integer> out) {
+                        out.broadcast(echo);
+                    }
+
+                    @Override
+                    public void update(Mailbox<Integer> in) {
+                        if (in.size() > reset && !in.isEmpty()) {
+                            \\u5024 = gr\\u00fc\\u00dfe;
+                            gr\\u00fc\\u00dfe = gr\\u00f6\\u00dfe;
+                            gr\\u00f6\\u00dfe = $;
+                            $ = exp;
+                            exp = update;
+                            update = set.match();
+                            set = new tuple(in.max(), bag == Bool.pop);
+                            echo = in.size();
+                            bag = Bool.\\u00e4;
+                        }
+                    }
+                }
+
+                static final class Claims implements Specification<Names> {
+                    @Override
+                    public void specify(Spec<Names> spec) {
+                        spec.invariant("echo\\r(exit)", g -> g.forAll(p -> p.echo >= 0 && p.set.match() >= 0));
+                        spec.invariant("\\u2200 \\u00ff |", g -> g.forAll(p -> p.update >= 0 && p.exp >= 0 && p.$ >= 0
+                                && p.gr\\u00f6\\u00dfe >= 0 && p.gr\\u00fc\\u00dfe >= 0 && p.\\u5024 >= 0));
+                        spec.invariant("bag", g -> g.forAll(p -> p.bag != Bool.pop && !p.set.as()));
+                    }
+                }
+            }
             """;
 
     @TempDir
@@ -55,7 +122,12 @@ class SecondSolverTest {
             }
         }
         JsonNode opinion = report.get("secondOpinion");
-        assertThat(opinion.get("confirmed").asLong()).isEqualTo(proved).isPositive();
+        long trivial = opinion.get("trivial").asLong();
+        assertThat(trivial).isPositive();
+        assertThat(opinion.get("confirmed").asLong())
+                .isEqualTo(proved - trivial)
+                .isPositive();
+        assertThat(opinion.get("quantified").asLong()).isZero();
         assertThat(opinion.get("scripts").asLong()).isGreaterThan(proved / 2);
         assertThat(opinion.get("others")).isEmpty();
         assertThat(ran.exit()).isZero();
@@ -65,8 +137,16 @@ class SecondSolverTest {
     void a_solver_that_does_not_know_confirms_nothing_and_changes_no_verdict() throws IOException {
         Ran ran = verify(solver(FAKE.replace("ANSWER", "unknown")));
 
-        assertThat(ran.out()).contains("second solver: " + folder + "/solver confirms ", "  not confirmed  ");
+        assertThat(ran.out()).contains("second solver: " + folder + "/solver confirms 0 of ", "  not confirmed  ");
         assertThat(ran.out()).doesNotContain("CONTRADICTED");
+        assertThat(ran.exit()).isZero();
+    }
+
+    @Test
+    void unsat_after_an_error_confirms_nothing() throws IOException {
+        Ran ran = verify(solver(FAKE.replace("ANSWER", "'(error \"unknown symbol\")' >&2; echo unsat")));
+
+        assertThat(ran.out()).contains("/solver confirms 0 of ", ": it says: (error \"unknown symbol\")\n");
         assertThat(ran.exit()).isZero();
     }
 
@@ -115,7 +195,28 @@ class SecondSolverTest {
         }
     }
 
-    private void confirmedByCvc5(String... protocols) throws IOException {
+    @Test
+    void nonsense_and_answers_of_a_solver_that_fails_are_no_answers() throws IOException {
+        Map.of(
+                        "echo unsat; exit 1", "it ends with exit code 1",
+                        "echo unsat; echo unsat", "it gives 2 of 1 answers",
+                        "echo unsatisfied", "it says: unsatisfied",
+                        "printf 'un\\033\\377sat'", "it says: un?\ufffdsat",
+                        "printf '%0300d' 0", "it says: " + "0".repeat(200) + "...",
+                        "while echo unsat unsat unsat unsat; do :; done", "it prints more than 1 MB")
+                .forEach((script, message) -> assertThatThrownBy(() -> {
+                            try (CommandSolver solver = new CommandSolver(solver("#!/bin/sh\n" + script + "\n"))) {
+                                solver.answers(List.of("(check-sat)\n"));
+                            }
+                        })
+                        .isInstanceOf(SecondSolverException.class)
+                        .hasMessage(message));
+    }
+
+    /** The numbers of proofs that cvc5 is asked about, and that it confirms. */
+    private record Share(long asked, long confirmed) {}
+
+    private Share askCvc5(String... protocols) throws IOException {
         assumeTrue(isInstalled("cvc5"), "cvc5 is not on PATH, so it is not asked; apt-get install cvc5");
         Ran ran = Ran.in(
                 folder,
@@ -136,18 +237,31 @@ class SecondSolverTest {
                     + opinion.get("notConfirmed").asLong();
         }
         assertThat(proofs).isPositive();
-        assertThat(100 * confirmed).as("of " + proofs).isGreaterThanOrEqualTo(95 * proofs);
+        return new Share(proofs, confirmed);
     }
 
     @Test
     void cvc5_confirms_proofs_of_a_protocol() throws IOException {
-        confirmedByCvc5("TwoPhaseCommit", "OneThirdRule");
+        Share share = askCvc5("TwoPhaseCommit", "OneThirdRule");
+
+        assertThat(share.confirmed()).isEqualTo(share.asked());
+    }
+
+    @Test
+    void cvc5_confirms_proofs_whatever_the_names_are() throws IOException {
+        Path classes = Javac.compiled(folder, "Names", NAMES);
+
+        Share share = askCvc5("Names", "--cases", "5", "--classpath", classes.toString());
+
+        assertThat(share.confirmed()).isEqualTo(share.asked()).isGreaterThan(2);
     }
 
     @Test
     @Tag("heavy")
     void cvc5_confirms_the_proofs_of_the_catalogue() throws IOException {
-        confirmedByCvc5("--all");
+        Share share = askCvc5("--all");
+
+        assertThat(100 * share.confirmed()).as(share.toString()).isGreaterThanOrEqualTo(95 * share.asked());
     }
 
     private static boolean isInstalled(String program) {

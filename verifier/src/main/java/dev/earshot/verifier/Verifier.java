@@ -245,7 +245,7 @@ public final class Verifier {
 
     private SecondOpinion.Opinion opinion(SecondSolver solver, Obligation obligation, Certificate certificate) {
         try {
-            return SecondOpinion.of(solver, obligation.name(), prover.scripts(certificate));
+            return SecondOpinion.of(solver, obligation.name(), prover.evidence(certificate));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the verification was interrupted", e);

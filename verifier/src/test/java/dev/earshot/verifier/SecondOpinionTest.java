@@ -3,12 +3,18 @@ package dev.earshot.verifier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.SecondSolver.Answer;
+import dev.earshot.verifier.smt.script.Script;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SecondOpinionTest {
     private static SecondOpinion.Opinion opinion(Answer... answers) throws InterruptedException {
-        SecondSolver solver = new SecondSolver() {
+        return SecondOpinion.of(
+                solver(answers), "agreement", List.of(new Script("one", false), new Script("two", false)));
+    }
+
+    private static SecondSolver solver(Answer... answers) {
+        return new SecondSolver() {
             @Override
             public String name() {
                 return "it";
@@ -19,7 +25,29 @@ class SecondOpinionTest {
                 return List.of(answers);
             }
         };
-        return SecondOpinion.of(solver, "agreement", List.of("one", "two"));
+    }
+
+    @Test
+    void a_proof_that_needs_no_solver_is_not_confirmed_by_one() throws InterruptedException {
+        SecondOpinion opinion = new SecondOpinion(
+                "it",
+                List.of(SecondOpinion.of(solver(), "validity", List.of()), opinion(Answer.UNKNOWN, Answer.UNKNOWN)));
+
+        assertThat(opinion.count(SecondOpinion.Outcome.CONFIRMED)).isZero();
+        assertThat(opinion.count(SecondOpinion.Outcome.TRIVIAL)).isEqualTo(1);
+        assertThat(opinion.asked()).isEqualTo(1);
+    }
+
+    @Test
+    void parts_that_keep_quantifiers_are_counted_whatever_the_answer() throws InterruptedException {
+        List<Script> parts = List.of(new Script("one", true), new Script("two", false));
+
+        for (Answer answer : Answer.values()) {
+            SecondOpinion.Opinion opinion = SecondOpinion.of(solver(answer, answer), "agreement", parts);
+
+            assertThat(new SecondOpinion("it", List.of(opinion, opinion)).quantified())
+                    .isEqualTo(2);
+        }
     }
 
     @Test

@@ -263,8 +263,9 @@ public final class VerifyCommand implements Command {
     /** Keeps the parts of proofs that the second solver calls satisfiable, and says where. */
     private void keep(Console console, Protocol<?> protocol, SecondOpinion opinion) {
         Path place = folder == null ? Path.of("target", "earshot") : folder;
+        // counted through, as different obligations can have the same plain name
+        int part = 0;
         for (SecondOpinion.Opinion each : opinion.opinions()) {
-            int part = 0;
             for (String script : each.contradicted()) {
                 Path file = place.resolve(
                         protocol.name() + "-contradicted-" + Scripts.plain(each.obligation()) + "-" + ++part + ".smt2");

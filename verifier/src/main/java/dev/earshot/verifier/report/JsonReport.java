@@ -72,9 +72,11 @@ final class JsonReport {
         node.put("confirmed", opinion.count(SecondOpinion.Outcome.CONFIRMED));
         node.put("notConfirmed", opinion.count(SecondOpinion.Outcome.NOT_CONFIRMED));
         node.put("contradicted", opinion.count(SecondOpinion.Outcome.CONTRADICTED));
+        node.put("trivial", opinion.count(SecondOpinion.Outcome.TRIVIAL));
         node.put("scripts", opinion.scripts());
+        node.put("quantified", opinion.quantified());
         List<SecondOpinion.Opinion> others = opinion.opinions().stream()
-                .filter(it -> it.outcome() != SecondOpinion.Outcome.CONFIRMED)
+                .filter(SecondOpinion.Opinion::isDoubted)
                 .toList();
         node.set("others", JsonTrees.array(others, it -> {
             ObjectNode other = JsonTrees.object().put("obligation", it.obligation());

@@ -49,18 +49,26 @@ final class TextReport {
 
     /** What a second solver says: what it confirms in one line, all else in one line each. */
     static String secondOpinion(SecondOpinion opinion) {
+        int trivial = opinion.count(SecondOpinion.Outcome.TRIVIAL);
         StringBuilder text = new StringBuilder("second solver: " + opinion.solver() + " confirms "
                 + opinion.count(SecondOpinion.Outcome.CONFIRMED) + " of "
-                + Columns.count(opinion.opinions().size(), "proof") + ", asked about "
-                + Columns.count(opinion.scripts(), "part") + "\n");
+                + Columns.count(opinion.asked(), "proof") + ", asked about "
+                + Columns.count(opinion.scripts(), "part")
+                + (opinion.quantified() == 0 ? "" : ", " + opinion.quantified() + " of them with quantifiers")
+                + (trivial == 0 ? "" : "; " + Columns.count(trivial, "other proof") + " needed no solver")
+                + "\n");
         for (SecondOpinion.Opinion each : opinion.opinions()) {
-            if (each.outcome() != SecondOpinion.Outcome.CONFIRMED) {
+            if (each.isDoubted()) {
                 boolean contradicted = each.outcome() == SecondOpinion.Outcome.CONTRADICTED;
                 text.append(contradicted ? "  CONTRADICTED  " : "  not confirmed  ")
                         .append(each.obligation())
                         .append(": ")
                         .append(each.why())
                         .append('\n');
+            }
+            if (each.quantified() > 0) {
+                text.append("  with quantifiers  " + each.obligation() + ": " + each.quantified() + " of "
+                        + Columns.count(each.scripts(), "part") + "\n");
             }
         }
         return text.toString();
