@@ -7,6 +7,7 @@ import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.session.RecordInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Outcome;
@@ -71,8 +72,10 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
         if (reading.system().isEmpty()) {
             return new Reasons(Extract.of(reader, protocol).refusals(), List.of(), List.of(), List.of());
         }
-        TransitionSystem system = reading.system().get();
-        Session session = new Session(system, new Prover(options.proving()));
+        Prover prover = new Prover(options.proving());
+        TransitionSystem stated = reading.system().get();
+        TransitionSystem system = RecordInvariants.added(stated, reader.guesses(protocol, stated), prover);
+        Session session = new Session(system, prover);
         try (Workers workers = new Workers(options.threads(), progress::at)) {
             List<Obligation> obligations = session.obligations();
             List<Optional<Set<String>>> used =

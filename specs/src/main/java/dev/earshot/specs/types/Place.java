@@ -62,6 +62,11 @@ public final class Place {
         };
     }
 
+    /** The places of {@link ValueType#alternatives}. */
+    public List<Place> alternatives() {
+        return inside(type.alternatives());
+    }
+
     private List<Place> inside(List<ValueType> types) {
         return types.stream().map(each -> new Place(this, "", each)).toList();
     }

@@ -72,6 +72,11 @@ public final class RecordClass {
         return fields[index].getName();
     }
 
+    /** The erased type of a component. */
+    public Class<?> erasure(int index) {
+        return fields[index].getType();
+    }
+
     /** What a record holds in a component; a primitive is boxed. */
     public @Nullable Object get(Object record, int index) {
         try {

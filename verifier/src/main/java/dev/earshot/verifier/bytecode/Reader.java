@@ -7,9 +7,11 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.FieldUses;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.SourceLines;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Constructors;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
@@ -17,6 +19,7 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Presence;
+import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,6 +69,17 @@ public final class Reader {
         return DeepStack.call(() -> reading(protocol, true));
     }
 
+    /** Invariants that the constructors of records suggest for a system that was read of the protocol; not proved. */
+    public List<StatedClaim> guesses(Protocol<?> protocol, TransitionSystem system) {
+        return DeepStack.call(() -> {
+            RoundProcess<?, ?> sample = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none())
+                    .process();
+            Refusals ignored = new Refusals(new SourceLines(List.of()));
+            Machine machine = new Machine(new Model(protocol, sample, false), ignored, Meanings::of);
+            return Constructors.invariants(machine, system.variables());
+        });
+    }
+
     private <P extends RoundProcess<?, ?>> Reading reading(Protocol<P> protocol, boolean isLate) {
         Refusals refusals = new Refusals(new SourceLines(roots));
         refuseWaitingForAltered(protocol, refusals);
@@ -83,7 +97,14 @@ public final class Reader {
             notes = Stream.concat(reader.notes().stream(), isLate ? Stream.empty() : silences(protocol, read.get()))
                     .toList();
         } catch (Unreadable problem) {
-            refusals.add(new CodePlace(protocol.type().getSimpleName(), 0), problem.getMessage(), protocol.name());
+            problem.field()
+                    .flatMap(FieldUses::first)
+                    .ifPresentOrElse(
+                            site -> refusals.add(site, problem),
+                            () -> refusals.add(
+                                    new CodePlace(protocol.type().getSimpleName(), 0),
+                                    problem.getMessage(),
+                                    protocol.name()));
         }
         if (!refusals.all().isEmpty()) {
             return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());

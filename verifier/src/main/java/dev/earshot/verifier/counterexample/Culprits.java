@@ -45,8 +45,13 @@ public final class Culprits {
         }
         Optional<StatedClaim.At> reading =
                 claim.get().at((first + at) % read.rounds().size());
-        return reading.map(it -> new FalseParts(it, claim.get().where(), structure(trace, at, last)).all())
-                .orElse(List.of());
+        try {
+            return reading.map(it -> new FalseParts(it, claim.get().where(), structure(trace, at, last)).all())
+                    .orElse(List.of());
+        } catch (ArithmeticException e) {
+            // a structure holds no integer beyond long
+            return List.of();
+        }
     }
 
     private Optional<StatedClaim> stated(String name) {

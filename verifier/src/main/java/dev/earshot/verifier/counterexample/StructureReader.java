@@ -37,9 +37,22 @@ final class StructureReader {
     private final TransitionSystem system;
     private final Structure structure;
 
+    /** Whether a record must hold what the structure says, and not just be what its constructor makes of that. */
+    private final boolean isExact;
+
     StructureReader(TransitionSystem system, Structure structure) {
+        this(system, structure, true);
+    }
+
+    private StructureReader(TransitionSystem system, Structure structure, boolean isExact) {
         this.system = system;
         this.structure = structure;
+        this.isExact = isExact;
+    }
+
+    /** For runs from the start, which count for what they do when executed, whatever the structure says of them. */
+    static StructureReader ofRun(TransitionSystem system, Structure structure) {
+        return new StructureReader(system, structure, false);
     }
 
     int n() {
@@ -86,7 +99,15 @@ final class StructureReader {
     }
 
     private Object java(Layout layout, Tense moment, int p) {
-        return JavaValues.read(layout, this::value, n(), p, moment);
+        return java(layout, moment, List.of(new Value.Process(p)));
+    }
+
+    private Object java(Layout layout, Tense moment, List<Value> at) {
+        boolean isGiven = layout.functions().stream().map(moment::of).anyMatch(structure.functions()::contains);
+        // the state after the round is the code's to make
+        return isExact && isGiven && moment != Tense.AFTER
+                ? JavaValues.readExactly(layout, this::value, n(), at, moment)
+                : JavaValues.read(layout, this::value, n(), at, moment);
     }
 
     /** What arrives in the round. */
@@ -117,7 +138,7 @@ final class StructureReader {
                 List<Value> at = List.of(new Value.Process(p), new Value.Process(q.index()));
                 Map<Var, Value> variables = Map.of(relation.process(), at.get(0), relation.sender(), at.get(1));
                 if (!((Value.Truth) Evaluator.evaluate(arrival.safe(), whole, variables)).value()) {
-                    Object message = JavaValues.read(arrival.layout(), this::value, n(), at, Tense.NOW);
+                    Object message = java(arrival.layout(), Tense.NOW, at);
                     altered.add(new HeardOfSets.Altered(Pid.of(p), q, message));
                 }
             }

@@ -7,6 +7,7 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.session.RecordInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
@@ -82,7 +83,10 @@ public final class Inference {
     private <P extends RoundProcess<?, ?>> Result infer(Protocol<P> whole, Set<String> ignored) {
         Predicate<String> kept = name -> !ignored.contains(name);
         Protocol<P> protocol = whole.withClaims(spec -> spec.include(whole.spec(), kept));
-        TransitionSystem system = reader.read(protocol).system().orElse(null);
+        TransitionSystem system = reader.read(protocol)
+                .system()
+                .map(read -> RecordInvariants.added(read, reader.guesses(protocol, read), prover))
+                .orElse(null);
         if (system == null) {
             return new Result(List.of(), 0, 0, 0, verifier.verify(protocol));
         }

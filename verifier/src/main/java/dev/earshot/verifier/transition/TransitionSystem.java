@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param initial the initial states
  * @param rounds the rounds of a phase, in order
  * @param presence invariants about null references that were found by {@link Presence}; the claims have been simplified
- *     by them, so they are to be proved with the other invariants
+ *     by them, so they are to be proved with the other invariants. Others that the author did not state may follow.
  * @param assumptions what the heard-of sets of every round satisfy
  * @param enforced what the runtime waits for, if anything
  * @param claims invariants, properties, steps and reachable claims, in the order stated
@@ -81,6 +81,24 @@ public record TransitionSystem(
     /** The same with more claims. */
     public TransitionSystem with(List<StatedClaim> more) {
         return claiming(Stream.concat(claims.stream(), more.stream()).toList(), terminations);
+    }
+
+    /** The same with more invariants that the author did not state. */
+    public TransitionSystem withFound(List<StatedClaim> more) {
+        List<StatedClaim> found =
+                Stream.concat(presence.stream(), more.stream()).toList();
+        return new TransitionSystem(
+                name,
+                variables,
+                parameters,
+                constraints,
+                initial,
+                rounds,
+                found,
+                assumptions,
+                enforced,
+                claims,
+                terminations);
     }
 
     private TransitionSystem claiming(Predicate<StatedClaim> claimed, List<GoodRounds> terminating) {

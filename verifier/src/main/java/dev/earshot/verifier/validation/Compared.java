@@ -50,9 +50,10 @@ final class Compared {
         return protocol.rounds().stream().map(Class::getSimpleName).toList();
     }
 
-    /** Compares a value; the supplier throws {@link JavaValues.Rejected} if there is no such object. */
-    void equal(String what, Object code, Supplier<?> read) {
+    /** Compares a value; the supplier gives records as {@link Image}s, and throws {@link JavaValues.Rejected} if there is no such object. */
+    void equal(String what, Object result, Supplier<?> read) {
         made++;
+        Object code = Image.of(result);
         Object value;
         try {
             value = read.get();

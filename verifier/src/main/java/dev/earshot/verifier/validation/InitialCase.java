@@ -78,7 +78,8 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
 
     /** What there is before {@code init}; the inputs are added to the list. */
     private Structure before(List<Object> inputs) {
-        Structure.Builder builder = world.structure().toBuilder();
+        Structure known = world.structure();
+        Structure.Builder builder = known.toBuilder();
         for (int p = 0; p < world.n; p++) {
             int process = p;
             Object input = system.initial()
@@ -90,7 +91,15 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
                     .input()
                     .ifPresent(layout -> JavaValues.write(layout, input, process, Tense.NOW, world, builder));
         }
-        return builder.build();
+        if (world.structure() == known) {
+            return builder.build();
+        }
+        // the constructor of an input has made a new value, which gave the others new ranks
+        Structure.Builder again = world.structure().toBuilder();
+        for (int p = 0; p < world.n; p++) {
+            JavaValues.write(system.initial().input().orElseThrow(), inputs.get(p), p, Tense.NOW, world, again);
+        }
+        return again.build();
     }
 
     private boolean isInRange(Structure before, Map<Var, Value> self) {

@@ -3,6 +3,9 @@ package dev.earshot.verifier.validation;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Content;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.RecordClass;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -12,17 +15,14 @@ import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.Tense;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 
 /**
  * Between Java objects and what functions yield in a structure.
@@ -31,7 +31,7 @@ import java.util.function.BiFunction;
  * String} and {@code BigInteger} those made from such integers.
  */
 public final class JavaValues {
-    /** Thrown when the constructor of a record does not accept its components, or an integer is none of its type. */
+    /** Thrown when the constructor of a record rejects or changes its components, or an integer is none of its type. */
     public static final class Rejected extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -40,28 +40,11 @@ public final class JavaValues {
         }
     }
 
-    /** How a record is made and taken apart: by its fields, since its accessors may be the author's. */
-    private record RecordAccess(Constructor<?> constructor, Field[] fields) {}
-
-    private static final ClassValue<RecordAccess> RECORDS = new ClassValue<>() {
-        @Override
-        protected RecordAccess computeValue(Class<?> type) {
-            RecordComponent[] components = type.getRecordComponents();
-            Field[] fields = new Field[components.length];
-            try {
-                for (int i = 0; i < fields.length; i++) {
-                    fields[i] = type.getDeclaredField(components[i].getName());
-                    fields[i].setAccessible(true);
-                }
-                Constructor<?> constructor = type.getDeclaredConstructor(
-                        Arrays.stream(fields).map(Field::getType).toArray(Class<?>[]::new));
-                constructor.setAccessible(true);
-                return new RecordAccess(constructor, fields);
-            } catch (ReflectiveOperationException e) {
-                throw new AssertionError("the components of " + type + " cannot be reached", e);
-            }
-        }
-    };
+    /** What stands for a record with given components. */
+    @FunctionalInterface
+    interface Records {
+        Object of(Class<?> type, List<Object> parts);
+    }
 
     private JavaValues() {}
 
@@ -104,7 +87,7 @@ public final class JavaValues {
             write(maybe.content(), content == null ? ANYTHING : content, at, moment, filling, builder);
         } else if (layout instanceof Layout.Product product) {
             for (int i = 0; i < product.components().size(); i++) {
-                Object part = isOpen ? ANYTHING : component(object, i);
+                Object part = isOpen ? ANYTHING : RecordClass.of(product.type()).get(object, i);
                 write(product.components().get(i), part, at, moment, filling, builder);
             }
         } else if (layout instanceof Layout.Choice choice) {
@@ -154,14 +137,6 @@ public final class JavaValues {
         return more;
     }
 
-    static Object component(Object record, int index) {
-        try {
-            return RECORDS.get(record.getClass()).fields()[index].get(record);
-        } catch (ReflectiveOperationException e) {
-            throw new AssertionError("a component of " + record.getClass() + " cannot be read", e);
-        }
-    }
-
     /** The value of an object that is one term. */
     static Value value(Object object, Sort sort) {
         if (sort == Sort.BOOL) {
@@ -193,96 +168,103 @@ public final class JavaValues {
         Object of(Value.Element element);
     }
 
-    /** The object that the process, one of n, has at the moment, given what the functions of the layout yield. */
+    /**
+     * The object that the process, one of n, has at the moment, given what the functions of the layout yield. Its
+     * records are what their constructors make of that.
+     */
     public static Object read(Layout layout, Values values, int n, int process, Tense moment) {
-        return read(layout, values, JavaValues::usual, n, process, moment);
+        return read(layout, values, n, List.of(new Value.Process(process)), moment);
     }
 
-    /** The same with the objects that elements stand for. */
-    static Object read(Layout layout, Values values, Elements elements, int n, int process, Tense moment) {
-        return read(layout, values, elements, n, List.of(new Value.Process(process)), moment);
-    }
-
-    /** The object that there is for the arguments that the functions of the layout take. */
+    /** The same for the arguments that the functions of the layout take. */
     public static Object read(Layout layout, Values values, int n, List<Value> at, Tense moment) {
-        return read(layout, values, JavaValues::usual, n, at, moment);
+        return new Reading(JavaValues::usual, JavaValues::record, n).read(layout, values, at, moment);
     }
 
-    /** The same with the objects that elements stand for. */
-    static Object read(Layout layout, Values values, Elements elements, int n, List<Value> at, Tense moment) {
-        if (layout instanceof Layout.Plain plain) {
-            return object(values.of(moment.of(plain.function()), at), plain.type(), elements);
-        }
-        if (layout instanceof Layout.Maybe maybe) {
-            boolean present = truth(values.of(moment.of(maybe.present()), at));
-            Object content = present ? read(maybe.content(), values, elements, n, at, moment) : null;
-            return maybe.optional() ? Optional.ofNullable(content) : content;
-        }
-        if (layout instanceof Layout.Product product) {
-            List<Object> parts = new ArrayList<>();
-            product.components().forEach(component -> parts.add(read(component, values, elements, n, at, moment)));
-            return record(product.type(), parts);
-        }
-        if (layout instanceof Layout.Choice choice) {
-            Value kind = values.of(moment.of(choice.kind()), at);
-            Layout.Case is = choice.cases().get(((Value.Constant) kind).index());
-            return read(is.layout(), values, elements, n, at, moment);
-        }
-        if (layout instanceof Layout.Table table) {
-            return PidMap.of(n, e -> read(table.content(), values, elements, n, with(at, e.index()), moment));
-        }
-        Function function = moment.of(((Layout.Members) layout).function());
-        PidSet set = PidSet.empty();
-        for (int e = 0; e < n; e++) {
-            if (truth(values.of(function, with(at, e)))) {
-                set = set.with(Pid.of(e));
-            }
-        }
-        return set;
+    /**
+     * The object that holds exactly what the functions of the layout yield.
+     *
+     * @throws Rejected if a constructor makes no such record
+     */
+    public static Object readExactly(Layout layout, Values values, int n, List<Value> at, Tense moment) {
+        return new Reading(JavaValues::usual, JavaValues::exactly, n).read(layout, values, at, moment);
     }
 
-    /** The object that a datum denotes, given the values of terms. */
-    static Object object(Datum datum, BiFunction<Term, Map<Var, Value>, Value> values, Elements elements, int n) {
-        if (datum instanceof Datum.Atom atom) {
-            return object(values.apply(atom.term(), Map.of()), atom.type(), elements);
-        }
-        if (datum instanceof Datum.Product product) {
-            List<Object> parts = new ArrayList<>();
-            product.components().forEach(part -> parts.add(object(part, values, elements, n)));
-            return record(product.type(), parts);
-        }
-        if (datum instanceof Datum.Maybe maybe) {
-            boolean present = truth(values.apply(maybe.present(), Map.of()));
-            Object content = present ? object(maybe.content(), values, elements, n) : null;
-            return maybe.optional() ? Optional.ofNullable(content) : content;
-        }
-        if (datum instanceof Datum.Choice choice) {
-            for (Datum.Case each : choice.cases()) {
-                if (truth(values.apply(each.guard(), Map.of()))) {
-                    return object(each.content(), values, elements, n);
-                }
+    /** Makes objects of values in a group of n. */
+    record Reading(Elements elements, Records records, int n) {
+        /** The object that there is for the arguments that the functions of the layout take. */
+        Object read(Layout layout, Values values, List<Value> at, Tense moment) {
+            if (layout instanceof Layout.Plain plain) {
+                return object(values.of(moment.of(plain.function()), at), plain.type(), elements);
             }
-            throw new AssertionError("none of the cases holds: " + choice);
-        }
-        if (datum instanceof Datum.Table table) {
-            return PidMap.of(
-                    n,
-                    e -> object(
-                            table.content(),
-                            (term, none) -> values.apply(term, Map.of(table.key(), new Value.Process(e.index()))),
-                            elements,
-                            n));
-        }
-        if (datum instanceof Datum.Members members) {
-            PidSet set = PidSet.empty();
-            for (int e = 0; e < n; e++) {
-                if (truth(values.apply(members.body(), Map.of(members.element(), new Value.Process(e))))) {
-                    set = set.with(Pid.of(e));
-                }
+            if (layout instanceof Layout.Maybe maybe) {
+                boolean present = truth(values.of(moment.of(maybe.present()), at));
+                Object content = present ? read(maybe.content(), values, at, moment) : null;
+                return maybe.optional() ? Optional.ofNullable(content) : content;
             }
-            return set;
+            if (layout instanceof Layout.Product product) {
+                List<Object> parts = new ArrayList<>();
+                product.components().forEach(component -> parts.add(read(component, values, at, moment)));
+                return records.of(product.type(), parts);
+            }
+            if (layout instanceof Layout.Choice choice) {
+                Value kind = values.of(moment.of(choice.kind()), at);
+                return read(choice.cases().get(((Value.Constant) kind).index()).layout(), values, at, moment);
+            }
+            if (layout instanceof Layout.Table table) {
+                return PidMap.of(n, e -> read(table.content(), values, with(at, e.index()), moment));
+            }
+            Function function = moment.of(((Layout.Members) layout).function());
+            return PidMap.of(n, e -> values.of(function, with(at, e.index()))).where(JavaValues::truth);
         }
-        return null;
+
+        /** The object that a datum denotes, given the values of terms. */
+        Object read(Datum datum, BiFunction<Term, Map<Var, Value>, Value> values) {
+            if (datum instanceof Datum.Atom atom) {
+                return object(values.apply(atom.term(), Map.of()), atom.type(), elements);
+            }
+            if (datum instanceof Datum.Product product) {
+                List<Object> parts = new ArrayList<>();
+                for (Datum part : product.components()) {
+                    // code sees a short as an int, and may give an int for a long
+                    Class<?> declared = RecordClass.of(product.type()).erasure(parts.size());
+                    parts.add(
+                            declared.isPrimitive() && part instanceof Datum.Atom atom
+                                    ? object(values.apply(atom.term(), Map.of()), declared, elements)
+                                    : read(part, values));
+                }
+                return records.of(product.type(), parts);
+            }
+            if (datum instanceof Datum.Maybe maybe) {
+                boolean present = truth(values.apply(maybe.present(), Map.of()));
+                Object content = present ? read(maybe.content(), values) : null;
+                return maybe.optional() ? Optional.ofNullable(content) : content;
+            }
+            if (datum instanceof Datum.Choice choice) {
+                for (Datum.Case each : choice.cases()) {
+                    if (truth(values.apply(each.guard(), Map.of()))) {
+                        return read(each.content(), values);
+                    }
+                }
+                throw new AssertionError("none of the cases holds: " + choice);
+            }
+            if (datum instanceof Datum.Table table) {
+                return PidMap.of(
+                        n,
+                        e -> read(table.content(), (term, outer) -> values.apply(term, with(outer, table.key(), e))));
+            }
+            if (datum instanceof Datum.Members members) {
+                return PidMap.of(n, e -> values.apply(members.body(), with(Map.of(), members.element(), e)))
+                        .where(JavaValues::truth);
+            }
+            return null;
+        }
+    }
+
+    private static Map<Var, Value> with(Map<Var, Value> known, Var variable, Pid process) {
+        Map<Var, Value> more = new HashMap<>(known);
+        more.put(variable, new Value.Process(process.index()));
+        return more;
     }
 
     static boolean truth(Value value) {
@@ -309,16 +291,8 @@ public final class JavaValues {
         if (Drawing.within(type, number) != number) {
             throw new Rejected(new ArithmeticException(number + " is no " + type.getSimpleName()));
         }
-        if (type == long.class || type == Long.class) {
-            return number;
-        }
-        if (type == BigInteger.class) {
-            return BigInteger.valueOf(number);
-        }
-        if (type == short.class || type == Short.class) {
-            return (short) number;
-        }
-        return type == byte.class || type == Byte.class ? (Object) (byte) number : (Object) (int) number;
+        Kind kind = Kind.of(type);
+        return (kind.isInteger() ? kind : Kind.INT).integer(BigInteger.valueOf(number));
     }
 
     private static Object usual(Value.Element element) {
@@ -328,28 +302,21 @@ public final class JavaValues {
         };
     }
 
+    /** What the constructor makes of the parts. */
     static Object record(Class<?> type, List<Object> parts) {
+        // the layout may know that a component is never null
+        return made(type, parts, (held, given) -> held == null && given != null);
+    }
+
+    private static Object exactly(Class<?> type, List<Object> parts) {
+        return made(type, parts, Content::differ);
+    }
+
+    private static Object made(Class<?> type, List<Object> parts, BiPredicate<Object, Object> differ) {
         try {
-            Constructor<?> constructor = RECORDS.get(type).constructor();
-            Class<?>[] types = constructor.getParameterTypes();
-            for (int i = 0; i < types.length; i++) {
-                if (types[i] == short.class || types[i] == byte.class) {
-                    parts.set(i, integer(((Number) parts.get(i)).longValue(), types[i]));
-                }
-            }
-            Object made = constructor.newInstance(parts.toArray());
-            for (int i = 0; i < types.length; i++) {
-                // the layout may know that this component is never null
-                if (!types[i].isPrimitive() && parts.get(i) != null && component(made, i) == null) {
-                    throw new Rejected(new IllegalArgumentException(
-                            "the constructor of " + type.getSimpleName() + " makes a component null"));
-                }
-            }
-            return made;
-        } catch (InvocationTargetException e) {
-            throw new Rejected(e.getCause());
-        } catch (ReflectiveOperationException e) {
-            throw new AssertionError("a " + type + " cannot be made of " + parts, e);
+            return RecordClass.of(type).makeExactly(parts.toArray(), differ);
+        } catch (RecordClass.Rejected e) {
+            throw new Rejected(e.getCause() == null ? e : e.getCause());
         }
     }
 }

@@ -141,18 +141,14 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     }
 
     private Object message(Structure before, Map<Var, Value> variables) {
-        return JavaValues.object(
-                round.message(),
-                (term, extra) -> {
-                    if (extra.isEmpty()) {
-                        return Evaluator.evaluate(term, before, variables);
-                    }
-                    Map<Var, Value> all = new HashMap<>(variables);
-                    all.putAll(extra);
-                    return Evaluator.evaluate(term, before, all);
-                },
-                world::object,
-                world.n);
+        return world.images().read(round.message(), (term, extra) -> {
+            if (extra.isEmpty()) {
+                return Evaluator.evaluate(term, before, variables);
+            }
+            Map<Var, Value> all = new HashMap<>(variables);
+            all.putAll(extra);
+            return Evaluator.evaluate(term, before, all);
+        });
     }
 
     private void update() {

@@ -49,7 +49,8 @@ final class States {
             comparison.equal(
                     "field " + variable.name() + " of p" + p + " " + when,
                     values[i],
-                    () -> JavaValues.read(variable.layout(), given(after), world::object, after.n(), p, Tense.AFTER));
+                    () -> world.images()
+                            .read(variable.layout(), given(after), List.of(new Value.Process(p)), Tense.AFTER));
         }
     }
 

@@ -179,7 +179,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         World world;
         try {
             world = making.get();
-        } catch (JavaValues.Rejected e) {
+        } catch (JavaValues.Rejected | ArithmeticException e) {
             impossible++;
             return;
         }

@@ -5,6 +5,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Limits;
+import dev.earshot.specs.types.RecordClass;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -187,7 +189,33 @@ final class World implements JavaValues.Filling {
     private Object given(Layout layout, List<Value> at, Tense moment) {
         JavaValues.Values known = (function, arguments) ->
                 given.get().valueOf(function, arguments).orElseGet(() -> random(function.result(), byte.class));
-        return JavaValues.read(layout, known, this::object, n, at, moment);
+        return admitted(
+                layout, new JavaValues.Reading(this::object, JavaValues::record, n).read(layout, known, at, moment));
+    }
+
+    /** Reads what is compared with the results of the code. */
+    JavaValues.Reading images() {
+        return new JavaValues.Reading(this::object, Image::new, n);
+    }
+
+    /**
+     * The object, whose values become elements of their sorts: the constructor of a record may have made new ones.
+     *
+     * @throws JavaValues.Rejected if it holds what no structure of this case can
+     */
+    private Object admitted(Layout layout, Object object) {
+        Leaves.visit(layout, object, n, (sort, leaf) -> {
+            if (sort instanceof Sort.Values ordered && !elements(ordered).contains(leaf)) {
+                if (leaf.getClass() != elements(ordered).get(0).getClass()) {
+                    throw new JavaValues.Rejected(new IllegalArgumentException("no value of " + sort + ": " + leaf));
+                }
+                TreeSet<Object> more = new TreeSet<>(elements(ordered));
+                more.add(leaf);
+                elements.put(ordered, List.copyOf(more));
+                structure = null;
+            }
+        });
+        return object;
     }
 
     private void coordinate() {
@@ -342,7 +370,7 @@ final class World implements JavaValues.Filling {
             List<Object> parts = new ArrayList<>();
             product.components().forEach(component -> parts.add(sample(component)));
             try {
-                return JavaValues.record(product.type(), parts);
+                return admitted(product, JavaValues.record(product.type(), parts));
             } catch (JavaValues.Rejected e) {
                 drawing.plain(tries > PLAIN_TRIES);
                 if (tries == TRIES) {
@@ -390,9 +418,11 @@ final class World implements JavaValues.Filling {
         if (layout instanceof Layout.Product product) {
             List<Object> parts = new ArrayList<>();
             for (int i = 0; i < product.components().size(); i++) {
-                parts.add(withoutNull(product.components().get(i), JavaValues.component(object, i)));
+                parts.add(withoutNull(
+                        product.components().get(i),
+                        RecordClass.of(product.type()).get(object, i)));
             }
-            return JavaValues.record(product.type(), parts);
+            return admitted(product, JavaValues.record(product.type(), parts));
         }
         if (layout instanceof Layout.Choice choice) {
             for (Layout.Case each : choice.cases()) {

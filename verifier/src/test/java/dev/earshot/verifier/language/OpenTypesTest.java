@@ -172,8 +172,9 @@ class OpenTypesTest {
     }
 
     @Test
-    void a_type_variable_is_one_of_the_algorithm_or_known() {
-        assertThat(refused(nobodyIsOdd(Swapping::new))).contains("the type variable T of ");
+    void a_type_variable_is_resolved_through_nested_sealed_types() {
+        assertThat(refused(nobodyIsOdd(Swapping::new)))
+                .contains("the input: type java.math.BigDecimal (at Swap.from) cannot be kept");
     }
 
     @Test

@@ -1,12 +1,15 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import java.lang.reflect.Field;
 import java.util.List;
+import java.util.Optional;
 
 /** Thrown where a construct cannot be read; caught where its place is known, and turned into a {@link Refusal}. */
 public final class Unreadable extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient List<String> tokens;
+    private transient Field field;
 
     /** The caret points at the first of the tokens that is found in the line. */
     public Unreadable(String message, String... tokens) {
@@ -23,6 +26,18 @@ public final class Unreadable extends RuntimeException {
                                 ? "a number beyond those with which a proof can calculate, which are those of long ("
                                         + problem.getMessage() + "); use smaller constants"
                                 : problem.getMessage());
+    }
+
+    /** The same problem as one of the type of a field. */
+    public static Unreadable ofField(Field field, Unreadable problem) {
+        Unreadable named = new Unreadable("field " + field.getName() + ": " + problem.getMessage(), field.getName());
+        named.field = field;
+        return named;
+    }
+
+    /** The field whose type cannot be read, if that is the problem. */
+    public Optional<Field> field() {
+        return Optional.ofNullable(field);
     }
 
     List<String> tokens() {

@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.types.RecordClass;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Numbers;
@@ -15,12 +16,12 @@ import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Converts live objects, the constants of the algorithm, to values. */
 public final class Constants {
@@ -110,35 +111,24 @@ public final class Constants {
 
     private Datum product(Record record) {
         List<Datum> components = new ArrayList<>();
-        for (RecordComponent component : record.getClass().getRecordComponents()) {
-            Object value = component(record, component);
+        RecordClass type = RecordClass.of(record.getClass());
+        for (int i = 0; i < type.size(); i++) {
+            Object value = type.get(record, i);
             Datum datum = value == null ? Datum.Maybe.NULL : datum(value);
             if (datum == null) {
                 return null;
             }
-            boolean primitive = component.getType().isPrimitive() && datum instanceof Datum.Atom;
-            components.add(primitive ? new Datum.Atom(((Datum.Atom) datum).term(), width(component.getType())) : datum);
+            boolean primitive = type.erasure(i).isPrimitive() && datum instanceof Datum.Atom;
+            components.add(primitive ? new Datum.Atom(((Datum.Atom) datum).term(), width(type.erasure(i))) : datum);
         }
         return new Datum.Product(record.getClass(), components);
-    }
-
-    /** What the record holds, which its accessor need not give. */
-    private static Object component(Record record, RecordComponent component) {
-        try {
-            Field field = record.getClass().getDeclaredField(component.getName());
-            field.setAccessible(true);
-            return field.get(record);
-        } catch (ReflectiveOperationException e) {
-            throw new Unreadable("component " + component.getName() + " of "
-                    + record.getClass().getName() + " cannot be read by reflection: " + e);
-        }
     }
 
     /** Whether the two have the same content, regardless of the author's {@code equals}. */
     public static boolean areSame(Object one, Object two) {
         if (one instanceof Record left && two instanceof Record right && left.getClass() == right.getClass()) {
-            return Arrays.stream(left.getClass().getRecordComponents())
-                    .allMatch(component -> areSame(component(left, component), component(right, component)));
+            RecordClass type = RecordClass.of(left.getClass());
+            return IntStream.range(0, type.size()).allMatch(i -> areSame(type.get(left, i), type.get(right, i)));
         }
         if (one instanceof Optional<?> left && two instanceof Optional<?> right) {
             return areSame(left.orElse(null), right.orElse(null));
@@ -149,6 +139,12 @@ public final class Constants {
 
     /** The sort of an enum. */
     static Sort.Enumeration sort(Class<?> type) {
+        if (type.getEnumConstants().length == 0) {
+            throw new Unreadable(
+                    "enum " + type.getSimpleName()
+                            + " has no constants, and every type in a proof has a value; give it a constant",
+                    type.getSimpleName());
+        }
         return new Sort.Enumeration(
                 type.getSimpleName(),
                 Arrays.stream(type.getEnumConstants())

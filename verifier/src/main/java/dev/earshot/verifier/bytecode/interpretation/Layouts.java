@@ -1,9 +1,10 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import dev.earshot.specs.Pid;
-import dev.earshot.specs.PidMap;
-import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.Place;
+import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.ValueType;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Role;
@@ -11,16 +12,9 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.lang.reflect.Field;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
-import java.math.BigInteger;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,19 +23,8 @@ import java.util.Set;
 
 /** Derives the layouts of fields from their types. */
 final class Layouts {
-    private static final Set<Class<?>> INTEGERS = Set.of(
-            int.class,
-            long.class,
-            short.class,
-            byte.class,
-            Integer.class,
-            Long.class,
-            Short.class,
-            Byte.class,
-            BigInteger.class);
-
-    /** How deep a type may be nested in itself, as in a pair of pairs. */
-    private static final int DEEPEST = 3;
+    /** The most parts that one value may have; a proof has a function for each. */
+    private static final int MOST_PARTS = 1_000;
 
     /** Whose values are kept: functions of one process, or of a receiver and a sender. */
     private record Owner(List<Sort> at, Role role) {
@@ -66,30 +49,21 @@ final class Layouts {
         }
     }
 
-    private final Map<TypeVariable<?>, Type> bound = new HashMap<>();
+    private final Scope scope;
     private final Set<String> taken = new HashSet<>(Vocabulary.TAKEN);
     /** The classes of the process, whose type variables are the types of its values. */
     private final Set<Class<?>> process = new HashSet<>();
-    /** What is laid out at the moment, from the outermost on. */
-    private final Deque<Class<?>> within = new ArrayDeque<>();
+    /** How many parts of the value at hand are laid out. */
+    private int parts;
 
     /** Whether all that arrives was once sent. A liar could send a map of another length, which no layout holds. */
     private final boolean isLate;
 
     Layouts(Class<?> process, boolean isLate) {
         this.isLate = isLate;
+        this.scope = Scope.of(process);
         for (Class<?> c = process; c != RoundProcess.class; c = c.getSuperclass()) {
             this.process.add(c);
-            bind(c.getGenericSuperclass(), bound);
-        }
-    }
-
-    private static void bind(Type type, Map<TypeVariable<?>, Type> bindings) {
-        if (type instanceof ParameterizedType generic) {
-            TypeVariable<?>[] variables = ((Class<?>) generic.getRawType()).getTypeParameters();
-            for (int i = 0; i < variables.length; i++) {
-                bindings.put(variables[i], generic.getActualTypeArguments()[i]);
-            }
         }
     }
 
@@ -107,193 +81,138 @@ final class Layouts {
 
     Layout ofField(Field field) {
         try {
-            return of(
-                    unused(field.getName()),
-                    field.getGenericType(),
-                    field.getType().isPrimitive(),
-                    bound,
-                    Owner.STATE);
+            return whole(
+                    unused(field.getName()), scope.field(field), field.getType().isPrimitive(), Owner.STATE);
         } catch (Unreadable problem) {
-            throw new Unreadable("field " + field.getName() + ": " + problem.getMessage());
+            throw Unreadable.ofField(field, problem);
         }
     }
 
     /** The input, which neither is nor holds null; absent if it is {@code Void}. */
     Optional<Layout> ofInput() {
-        Type type = resolved(RoundProcess.class.getTypeParameters()[0], bound);
-        return type == Void.class ? Optional.empty() : Optional.of(of("input", type, true, bound, Owner.INPUT));
-    }
-
-    /**
-     * What may arrive in place of the messages of a round: neither null nor something that holds null.
-     *
-     * @param type that of the messages
-     * @param bindings what type variables stand for in it, besides those of the process
-     */
-    Layout ofMessages(Type type, Map<TypeVariable<?>, Type> bindings) {
-        Map<TypeVariable<?>, Type> known = new HashMap<>(bound);
-        bindings.forEach((variable, argument) -> {
-            if (argument != variable) {
-                known.put(variable, argument);
-            }
-        });
-        return of(unused("said"), type, true, known, Owner.MESSAGE);
-    }
-
-    private static Type resolved(Type type, Map<TypeVariable<?>, Type> bindings) {
-        Type result = type;
-        while (result instanceof TypeVariable<?> && bindings.containsKey(result)) {
-            result = bindings.get(result);
+        ValueType type = scope.input();
+        try {
+            return type.kind() == Kind.VOID ? Optional.empty() : Optional.of(whole("input", type, true, Owner.INPUT));
+        } catch (Unreadable problem) {
+            throw new Unreadable("the input: " + problem.getMessage());
         }
-        return result;
+    }
+
+    Layout ofMessages(Type type, Map<TypeVariable<?>, Type> bindings) {
+        return whole(unused("said"), Scope.resolve(type, bindings), true, Owner.MESSAGE);
+    }
+
+    /** What may arrive in place of the messages of a round: neither null nor something that holds null. */
+    Layout ofMessages(Class<?> round) {
+        return whole(unused("said"), scope.message(round), true, Owner.MESSAGE);
+    }
+
+    private Layout whole(String name, ValueType type, boolean set, Owner owner) {
+        Place.of(type).recursion().ifPresent(place -> {
+            throw new Unreadable("type " + place.type().raw().getSimpleName() + " holds itself" + place.where()
+                    + ", so that its values have no largest size; keep what is needed of it in fields");
+        });
+        parts = 0;
+        return of(name, Place.of(type), set, owner);
     }
 
     /**
      * A layout whose functions are called by the name, which has been given out, or are called by names that begin with
      * it and are given out here; nullable unless it is known to be set.
      */
-    private Layout of(String name, Type declared, boolean set, Map<TypeVariable<?>, Type> bindings, Owner owner) {
-        Type type = resolved(declared, bindings);
+    private Layout of(String name, Place place, boolean set, Owner owner) {
         if (!set) {
-            Layout content = of(name, type, true, bindings, owner);
+            Layout content = of(name, place, true, owner);
             return new Layout.Maybe(owner.function(unused(name + ".set"), Sort.BOOL), content, false);
         }
-        if (type instanceof TypeVariable<?> variable) {
-            if (Casts.VALUES.stream().anyMatch(known -> known.getSimpleName().equals(variable.getName()))) {
-                throw new Unreadable("a type variable called " + variable.getName()
-                        + ", as a class of the JDK is, whose values would be taken for its objects; call it V");
+        if (++parts > MOST_PARTS) {
+            throw new Unreadable("a value with more than " + MOST_PARTS
+                    + " parts, for each of which a proof needs a function; keep what is needed of it in smaller types");
+        }
+        ValueType type = place.type();
+        return switch (type.kind()) {
+            case BOOLEAN -> new Layout.Plain(owner.function(name, Sort.BOOL), type.raw());
+            case BYTE, SHORT, INT, LONG, BIG_INTEGER -> new Layout.Plain(owner.function(name, Sort.INT), type.raw());
+            case PID -> new Layout.Plain(owner.function(name, Sort.PID), type.raw());
+            case ENUM -> new Layout.Plain(owner.function(name, Constants.sort(type.raw())), type.raw());
+            case STRING -> values(name, type.raw().getSimpleName(), owner);
+            case VARIABLE -> values(name, nameOf(type.variable()), owner);
+            case PID_SET -> members(name, place, owner);
+            case PID_MAP -> table(name, place, owner);
+            case OPTIONAL -> {
+                Layout content = of(unused(name + ".value"), place.parts().get(0), true, owner);
+                yield new Layout.Maybe(owner.function(unused(name + ".present"), Sort.BOOL), content, true);
             }
-            if (!process.contains(variable.getGenericDeclaration())) {
-                throw new Unreadable("the type variable " + variable.getName() + " of "
-                        + variable.getGenericDeclaration()
-                        + ", of which it is not known here what it stands for; name the type, or let the algorithm have the"
-                        + " type variable");
-            }
-            return new Layout.Plain(owner.function(name, new Sort.Values(variable.getName())), Comparable.class);
-        }
-        if (type instanceof ParameterizedType generic && generic.getRawType() == Optional.class) {
-            Layout content = of(unused(name + ".value"), generic.getActualTypeArguments()[0], true, bindings, owner);
-            return new Layout.Maybe(owner.function(unused(name + ".present"), Sort.BOOL), content, true);
-        }
-        if (type instanceof ParameterizedType generic && generic.getRawType() == PidMap.class) {
-            if (owner != Owner.STATE && !(isLate && owner == Owner.MESSAGE)) {
-                throw new Unreadable("a PidMap in "
-                        + (owner.isEntry()
-                                ? "another one"
-                                : owner == Owner.INPUT ? "an input" : "a message that may be altered")
-                        + "; use numbers, enums, values, options or records there");
-            }
-            Owner entry = owner == Owner.STATE ? Owner.ENTRY : Owner.MESSAGE_ENTRY;
-            return new Layout.Table(of(name, generic.getActualTypeArguments()[0], true, bindings, entry));
-        }
-        Map<TypeVariable<?>, Type> inner = new HashMap<>(bindings);
-        bind(type, inner);
-        Type raw = type instanceof ParameterizedType generic ? generic.getRawType() : type;
-        if (raw instanceof Class<?> c) {
-            return ofClass(name, c, inner, owner);
-        }
-        throw new Unreadable(
-                "a field of type " + type.getTypeName() + "; use a type variable, a number, an enum or a record");
+            case RECORD -> product(name, place, owner);
+            case SEALED -> choice(name, place, owner);
+            case FLOAT, DOUBLE -> throw Instructions.floating();
+            case CHAR, VOID, LIST, MAP, OTHER ->
+                throw new Unreadable("type " + type.raw().getTypeName() + place.where()
+                        + " cannot be kept in a proof; use numbers, enums, records, Optional, Pid or a type variable");
+        };
     }
 
-    private Layout ofClass(String name, Class<?> type, Map<TypeVariable<?>, Type> bindings, Owner owner) {
-        if (type == boolean.class || type == Boolean.class) {
-            return new Layout.Plain(owner.function(name, Sort.BOOL), type);
-        }
-        if (INTEGERS.contains(type)) {
-            return new Layout.Plain(owner.function(name, Sort.INT), type);
-        }
-        if (type == Pid.class) {
-            return new Layout.Plain(owner.function(name, Sort.PID), type);
-        }
-        if (type == PidSet.class) {
-            if (owner.isEntry()) {
-                throw new Unreadable("a PidSet in a PidMap; use numbers, enums, values, options or records there");
-            }
-            return new Layout.Members(owner.predicate(name));
-        }
-        if (type.isEnum()) {
-            return new Layout.Plain(owner.function(name, Constants.sort(type)), type);
-        }
-        if (Casts.VALUES.contains(type)) {
-            return new Layout.Plain(owner.function(name, new Sort.Values(type.getSimpleName())), Comparable.class);
-        }
-        if (Collections.frequency(within, type) >= DEEPEST) {
-            throw new Unreadable("type " + type.getSimpleName()
-                    + " holds itself, so that its values have no largest size; keep what is needed of it in fields");
-        }
-        within.push(type);
-        try {
-            return ofParts(name, type, bindings, owner);
-        } finally {
-            within.pop();
-        }
+    private static Layout values(String name, String sort, Owner owner) {
+        return new Layout.Plain(owner.function(name, new Sort.Values(sort)), Comparable.class);
     }
 
-    private Layout ofParts(String name, Class<?> type, Map<TypeVariable<?>, Type> bindings, Owner owner) {
-        if (type.isRecord()) {
-            List<Layout> components = new ArrayList<>();
-            for (RecordComponent component : type.getRecordComponents()) {
-                String part = unused(name + "." + component.getName());
-                boolean set = component.getType().isPrimitive()
-                        || owner == Owner.INPUT
-                        || owner == Owner.MESSAGE
-                        || owner == Owner.MESSAGE_ENTRY;
-                components.add(of(part, component.getGenericType(), set, bindings, owner));
-            }
-            return new Layout.Product(type, components);
+    private String nameOf(TypeVariable<?> variable) {
+        if (Casts.VALUES.stream().anyMatch(known -> known.getSimpleName().equals(variable.getName()))) {
+            throw new Unreadable("a type variable called " + variable.getName()
+                    + ", as a class of the JDK is, whose values would be taken for its objects; call it V");
         }
-        if (type.isSealed()) {
-            return choice(name, type, bindings, owner);
+        if (!process.contains(variable.getGenericDeclaration())) {
+            throw new Unreadable("the type variable " + variable.getName() + " of "
+                    + variable.getGenericDeclaration()
+                    + ", of which it is not known here what it stands for; name the type, or let the algorithm have the"
+                    + " type variable");
         }
-        if (Set.of(float.class, double.class, Float.class, Double.class).contains(type)) {
-            throw Instructions.floating();
-        }
-        throw new Unreadable("type " + type.getName()
-                + " cannot be kept in a proof; use numbers, enums, records, Optional, Pid or a type variable");
+        return variable.getName();
     }
 
-    private Layout choice(String name, Class<?> type, Map<TypeVariable<?>, Type> bindings, Owner owner) {
+    private static Layout members(String name, Place place, Owner owner) {
+        if (owner.isEntry()) {
+            throw new Unreadable(
+                    "a PidSet in a PidMap" + place.where() + "; use numbers, enums, values, options or records there");
+        }
+        return new Layout.Members(owner.predicate(name));
+    }
+
+    private Layout table(String name, Place place, Owner owner) {
+        if (owner != Owner.STATE && !(isLate && owner == Owner.MESSAGE)) {
+            throw new Unreadable("a PidMap in "
+                    + (owner.isEntry()
+                            ? "another one"
+                            : owner == Owner.INPUT ? "an input" : "a message that may be altered")
+                    + place.where() + "; use numbers, enums, values, options or records there");
+        }
+        return new Layout.Table(
+                of(name, place.parts().get(0), true, owner == Owner.STATE ? Owner.ENTRY : Owner.MESSAGE_ENTRY));
+    }
+
+    private Layout product(String name, Place place, Owner owner) {
+        List<Layout> components = new ArrayList<>();
+        for (Place part : place.parts()) {
+            String component = place.type().components().get(components.size()).name();
+            boolean set = part.type().raw().isPrimitive() || owner.role() == Role.ENVIRONMENT;
+            components.add(of(unused(name + "." + component), part, set, owner));
+        }
+        return new Layout.Product(place.type().raw(), components);
+    }
+
+    private Layout choice(String name, Place place, Owner owner) {
+        String sealed = place.type().raw().getSimpleName();
         List<Layout.Case> cases = new ArrayList<>();
-        for (Class<?> permitted : leaves(type, new ArrayList<>())) {
-            String part = unused(name + "." + permitted.getSimpleName());
-            cases.add(new Layout.Case(
-                    permitted, ofClass(part, permitted, caseBindings(permitted, type, bindings), owner)));
+        for (Place alternative : place.alternatives()) {
+            Class<?> type = alternative.type().raw();
+            cases.add(new Layout.Case(type, of(unused(name + "." + type.getSimpleName()), alternative, true, owner)));
         }
         List<String> names =
                 cases.stream().map(each -> each.type().getSimpleName()).toList();
         if (names.stream().distinct().count() < names.size()) {
-            throw new Unreadable("type " + type.getSimpleName() + " permits " + names
+            throw new Unreadable("type " + sealed + " permits " + names
                     + ", of which two have the same name; give each class a simple name of its own");
         }
-        Sort kinds = new Sort.Enumeration(type.getSimpleName(), names);
-        return new Layout.Choice(owner.function(unused(name + ".kind"), kinds), cases);
-    }
-
-    /** The type variables of a permitted class, by what it passes on to the sealed type. */
-    private static Map<TypeVariable<?>, Type> caseBindings(
-            Class<?> permitted, Class<?> sealed, Map<TypeVariable<?>, Type> bindings) {
-        Map<TypeVariable<?>, Type> inner = new HashMap<>(bindings);
-        for (Type parent : permitted.getGenericInterfaces()) {
-            if (parent instanceof ParameterizedType generic && generic.getRawType() == sealed) {
-                for (int i = 0; i < generic.getActualTypeArguments().length; i++) {
-                    if (generic.getActualTypeArguments()[i] instanceof TypeVariable<?> own) {
-                        inner.put(own, resolved(sealed.getTypeParameters()[i], bindings));
-                    }
-                }
-            }
-        }
-        return inner;
-    }
-
-    private static List<Class<?>> leaves(Class<?> type, List<Class<?>> found) {
-        for (Class<?> permitted : type.getPermittedSubclasses()) {
-            if (permitted.isSealed() && !permitted.isRecord() && !permitted.isEnum()) {
-                leaves(permitted, found);
-            } else {
-                found.add(permitted);
-            }
-        }
-        return found;
+        return new Layout.Choice(owner.function(unused(name + ".kind"), new Sort.Enumeration(sealed, names)), cases);
     }
 }

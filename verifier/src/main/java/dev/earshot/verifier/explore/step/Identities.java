@@ -3,9 +3,8 @@ package dev.earshot.verifier.explore.step;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.types.RecordClass;
 import dev.earshot.verifier.explore.state.Refinement;
-import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
 import java.util.Optional;
 
 /** Process identities in states and messages, which would have to be renamed with the processes. */
@@ -24,20 +23,9 @@ final class Identities {
         if (value instanceof Optional<?> option) {
             option.ifPresent(Identities::refuse);
         } else if (value instanceof Record) {
-            for (RecordComponent component : value.getClass().getRecordComponents()) {
-                refuse(read(value, component));
+            for (Object part : RecordClass.of(value.getClass()).parts(value)) {
+                refuse(part);
             }
-        }
-    }
-
-    private static Object read(Object value, RecordComponent component) {
-        try {
-            Field field = value.getClass().getDeclaredField(component.getName());
-            field.setAccessible(true);
-            return field.get(value);
-        } catch (ReflectiveOperationException e) {
-            throw new Refinement(
-                    Refinement.What.NO_SYMMETRY, "it cannot be seen whether " + value + " names processes");
         }
     }
 }

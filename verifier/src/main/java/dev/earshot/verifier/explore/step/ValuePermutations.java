@@ -2,16 +2,13 @@ package dev.earshot.verifier.explore.step;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
-import dev.earshot.specs.lockstep.TypeArguments;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.ValueType;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Field;
-import java.lang.reflect.ParameterizedType;
-import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,14 +25,15 @@ import java.util.Optional;
  * @param <P> the process
  */
 public final class ValuePermutations<P extends RoundProcess<?, ?>> {
+    private static final ValueType UNKNOWN = ValueType.of(Object.class);
+
     private final LocalStates locals;
     private final List<Object> domain;
     /** By what the values hold, their places in the domain. */
     private final Map<Object, Integer> places = new HashMap<>();
 
-    private final Map<TypeVariable<?>, Type> arguments;
-    private final Map<Class<?>, Made> records = new HashMap<>();
-    private final Type[] fields;
+    private final Map<Class<?>, ValueType> records = new HashMap<>();
+    private final ValueType[] fields;
     private final int[][] permutations;
     /** By permutation and local state, one more than the number of the permuted local state, 0 if not known. */
     private final int[][] moved;
@@ -44,10 +42,10 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
         this.locals = plan.locals();
         this.domain = plan.setup().domain();
         domain.forEach(value -> places.putIfAbsent(Content.key(value), places.size()));
-        this.arguments = TypeArguments.of(plan.setup().protocol().type());
+        Scope scope = Scope.of(plan.setup().protocol().type());
         this.fields = plan.setup().protocol().fields().fields().stream()
-                .map(field -> field.getGenericType())
-                .toArray(Type[]::new);
+                .map(scope::field)
+                .toArray(ValueType[]::new);
         this.permutations = permutations(domain.size());
         this.moved = new int[permutations.length][64];
     }
@@ -97,7 +95,7 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
     /** The message with its values permuted. */
     Object message(int permutation, Object message) {
         return message instanceof Record || message instanceof Optional<?>
-                ? permuted(permutation, message, message.getClass())
+                ? permuted(permutation, message, UNKNOWN)
                 : input(permutation, message);
     }
 
@@ -112,51 +110,34 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
         return permutations[permutation][place];
     }
 
-    private Object permuted(int permutation, Object value, Type type) {
+    private Object permuted(int permutation, Object value, ValueType type) {
         if (value == null) {
             return null;
         }
         if (value instanceof Optional<?> option) {
-            Type inner = type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
+            ValueType inner = type.kind() == Kind.OPTIONAL ? type.content() : UNKNOWN;
             return option.map(it -> permuted(permutation, it, inner));
         }
         if (value instanceof Record) {
             return permutedRecord(permutation, value);
         }
-        return TypeArguments.resolved(type, arguments) instanceof TypeVariable<?> ? input(permutation, value) : value;
+        return type.kind() == Kind.VARIABLE ? input(permutation, value) : value;
     }
 
+    /** Whatever a type parameter of the record's class stands for is taken to be a value. */
     private Object permutedRecord(int permutation, Object value) {
-        try {
-            Made made = records.get(value.getClass());
-            if (made == null) {
-                made = Made.of(value.getClass());
-                records.put(value.getClass(), made);
-            }
-            Object[] parts = new Object[made.fields().size()];
-            for (int i = 0; i < parts.length; i++) {
-                Field field = made.fields().get(i);
-                parts[i] = permuted(permutation, field.get(value), field.getGenericType());
-            }
-            return made.constructor().newInstance(parts);
-        } catch (ReflectiveOperationException e) {
-            throw Refinement.valuesApart(value.getClass().getSimpleName());
+        List<ValueType.Component> components =
+                records.computeIfAbsent(value.getClass(), ValueType::of).components();
+        RecordClass type = RecordClass.of(value.getClass());
+        Object[] parts = type.parts(value);
+        for (int i = 0; i < parts.length; i++) {
+            parts[i] = permuted(permutation, parts[i], components.get(i).type());
         }
-    }
-
-    /** How the records of one class are taken apart and put together. */
-    private record Made(List<Field> fields, Constructor<?> constructor) {
-        static Made of(Class<?> type) throws ReflectiveOperationException {
-            List<Field> fields = new ArrayList<>();
-            for (RecordComponent component : type.getRecordComponents()) {
-                Field field = type.getDeclaredField(component.getName());
-                field.setAccessible(true);
-                fields.add(field);
-            }
-            Constructor<?> constructor = type.getDeclaredConstructor(
-                    fields.stream().map(Field::getType).toArray(Class<?>[]::new));
-            constructor.setAccessible(true);
-            return new Made(fields, constructor);
+        try {
+            // a record that its constructor changes would not be the permuted one
+            return type.makeExactly(parts, Content::differ);
+        } catch (RecordClass.Rejected | IllegalArgumentException e) {
+            throw Refinement.valuesApart(value.getClass().getSimpleName());
         }
     }
 }

@@ -1,0 +1,86 @@
+package dev.earshot.verifier.session;
+
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Chooses among invariants that were guessed from the constructors of records. The choice is not trusted: those that
+ * are added have obligations like any other invariant.
+ */
+@NullMarked
+public final class RecordInvariants {
+    private final TransitionSystem system;
+    private final Prover prover;
+    private final int least;
+
+    private RecordInvariants(TransitionSystem system, Prover prover) {
+        this.system = system;
+        this.prover = prover;
+        this.least = SmallestGroups.of(prover, system).least();
+    }
+
+    /** The system with the guesses that are inductive, if one of them excludes a counterexample; else as it is. */
+    public static TransitionSystem added(TransitionSystem system, List<StatedClaim> guesses, Prover prover) {
+        if (guesses.isEmpty()) {
+            return system;
+        }
+        RecordInvariants choice = new RecordInvariants(system, prover);
+        return Obligations.of(system).stream().anyMatch(each -> choice.excludeCounterexample(guesses, each))
+                ? choice.inductive(guesses)
+                : system;
+    }
+
+    private boolean excludeCounterexample(List<StatedClaim> guesses, Obligation obligation) {
+        if (obligation.kind() == Obligation.Kind.INITIAL
+                || obligation.alternatives().size() != 1) {
+            return false;
+        }
+        return prover.searched(obligation.alternatives(), least).get(0).refuted().stream()
+                .anyMatch(model -> guesses.stream()
+                        .anyMatch(guess ->
+                                breaks(model.structure(), guess.at().get(0).formula())));
+    }
+
+    private static boolean breaks(Structure model, Term formula) {
+        Structure.Builder complete = model.toBuilder();
+        Rewriting.functions(formula)
+                .forEach(function -> complete.otherwise(function, Value.defaultOf(function.result())));
+        try {
+            return !Evaluator.holds(formula, complete.build());
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            // it may, and the guesses can only help
+            return true;
+        }
+    }
+
+    /** The largest subset that is proved, with the stated invariants as premises. */
+    private TransitionSystem inductive(List<StatedClaim> guesses) {
+        List<StatedClaim> left = new ArrayList<>(guesses);
+        left.removeIf(guess -> system.stated().contains(guess.name()));
+        while (true) {
+            TransitionSystem stronger = system.withFound(left);
+            List<Obligation> obligations = Obligations.of(stronger);
+            if (!left.removeIf(guess -> !isProved(guess, obligations))) {
+                return stronger;
+            }
+        }
+    }
+
+    private boolean isProved(StatedClaim guess, List<Obligation> obligations) {
+        return obligations.stream()
+                .filter(each -> each.claim().equals(guess.name()))
+                .allMatch(each -> prover.prove(each.alternatives().get(0), least) instanceof Outcome.Proved);
+    }
+}
