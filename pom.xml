@@ -36,6 +36,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <ecj.version>3.39.0</ecj.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.4</junit.version>
@@ -71,6 +72,7 @@
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
+      <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId><version>${fastcsv.version}</version></dependency>
       <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId><version>${snakeyaml.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-distribution</artifactId><version>${commons-statistics.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-inference</artifactId><version>${commons-statistics.version}</version></dependency>

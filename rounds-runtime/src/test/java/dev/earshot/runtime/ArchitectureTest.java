@@ -83,6 +83,14 @@ class ArchitectureTest {
             .resideInAPackage("org.yaml..");
 
     @ArchTest
+    static final ArchRule only_the_tables_see_a_library_for_csv = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.earshot.runtime.table")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("de.siegmar..");
+
+    @ArchTest
     static final ArchRule only_the_statistics_see_a_library_for_them = noClasses()
             .that()
             .resideOutsideOfPackage("dev.earshot.runtime.statistics")
@@ -136,6 +144,7 @@ class ArchitectureTest {
                     "org.bouncycastle..",
                     "io.micrometer..",
                     "org.yaml.snakeyaml..",
+                    "de.siegmar.fastcsv..",
                     "org.apache.commons.statistics..");
 
     @ArchTest

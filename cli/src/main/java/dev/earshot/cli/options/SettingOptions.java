@@ -69,9 +69,17 @@ public final class SettingOptions {
             entries.add(entry(key, option == null ? key.byDefault() : option.getValue()));
         }
         Models models = new Models(protocol.classPath.get(console).loader(), console.directory());
-        return Experiment.of(entries, (text, count) -> algorithm, models)
-                .settings()
-                .get(0);
+        Experiment experiment = Experiment.of(entries, (text, count) -> algorithm, models);
+        noteFilesRead(console, experiment);
+        return experiment.settings().get(0);
+    }
+
+    /** Says in one line for each delay file what was read from it. */
+    public static void noteFilesRead(Console console, Experiment experiment) {
+        experiment.settings().stream()
+                .flatMap(setting -> setting.filesRead().stream())
+                .distinct()
+                .forEach(line -> console.err().println("read " + line));
     }
 
     private static SettingLine entry(Key key, String text) {

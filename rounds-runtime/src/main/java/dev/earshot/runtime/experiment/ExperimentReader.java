@@ -2,6 +2,7 @@ package dev.earshot.runtime.experiment;
 
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.runtime.notation.Spelling;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -31,7 +32,7 @@ final class ExperimentReader {
 
     ExperimentReader(List<SettingLine> given, ProtocolSource protocols, Models models) {
         this.protocols = protocols;
-        this.models = models;
+        this.models = models.afresh();
         for (SettingLine entry : given) {
             places.add(entry.where());
             entry.values().forEach(value -> places.add(value.where()));
@@ -41,9 +42,23 @@ final class ExperimentReader {
                         "unknown key '" + entry.key() + "'" + Nearest.question(entry.key(), known()) + "; the keys are "
                                 + String.join(", ", OTHERS) + ", " + String.join(", ", Key.words()));
             } else {
-                entries.put(entry.key(), entry);
+                entries.put(
+                        entry.key(),
+                        Key.of(entry.key()).map(key -> canonical(key, entry)).orElse(entry));
             }
         }
+    }
+
+    /** Seeds come from the texts, so {@code 20 ms} must become {@code 20ms} to give the same runs. */
+    private static SettingLine canonical(Key key, SettingLine entry) {
+        return new SettingLine(
+                entry.where(),
+                entry.key(),
+                entry.values().stream()
+                        .map(value -> key.isLiteral(value.text())
+                                ? value
+                                : new SettingLine.Value(value.where(), Spelling.canonical(value.text())))
+                        .toList());
     }
 
     Experiment experiment() {
@@ -154,9 +169,8 @@ final class ExperimentReader {
         for (Map<Key, String> texts : Experiment.grid(axes)) {
             Parameters.Reading reading = new Parameters.Reading(texts, protocols, models);
             Parameters parameters = reading.parameters();
-            reading.problems.forEach((key, message) -> problem(
-                    where(key, texts.get(key)),
-                    key.word() + " is '" + texts.get(key) + "': " + message + "; it is " + key.allowed()));
+            reading.problems.forEach((key, message) ->
+                    problem(where(key, texts.get(key)), key.word() + " is '" + texts.get(key) + "': " + message));
             if (parameters != null) {
                 settings.add(new Setting(settings.size(), texts, parameters, models));
             }

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.experiment;
 
+import dev.earshot.runtime.latency.DelayFile;
 import dev.earshot.runtime.notation.Policies;
 import java.util.EnumSet;
 import java.util.List;
@@ -147,6 +148,15 @@ public enum Key {
     /** What it is, and what values it can have, for help. */
     public String help() {
         return what + ": " + allowed;
+    }
+
+    /** Whether the value is a count or has the name of a class or a file, so that its spelling must stay. */
+    boolean isLiteral(String value) {
+        return this == PROTOCOL
+                || this == N
+                || this == INSTANCES
+                || value.startsWith("class:")
+                || DelayFile.isNamedBy(value);
     }
 
     /** Whether the seeds of a run depend on this value. */

@@ -3,13 +3,13 @@ package dev.earshot.runtime.experiment;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
+import dev.earshot.runtime.latency.DelayFile;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -56,33 +56,26 @@ public final class Models {
 
     /** How long messages take among n. */
     Links links(String text, int n) {
-        NamedValues call = NamedValues.of(text);
         if (text.equals("none")) {
             return Links.NONE;
         } else if (text.equals("lan")) {
             return Links.lan();
         } else if (text.equals("regions")) {
             return Links.threeRegions();
-        } else if (call.is("measured", 2)) {
-            return Links.all(Delay.measured(
-                    files.measured(call.values().get(0), call.values().get(1))));
-        } else if (call.is("matrix", 2)) {
-            return matrix(files.matrix(call.values().get(0), call.values().get(1), n), 0);
-        } else if (call.is("matrix", 3)) {
-            return matrix(files.matrix(call.values().get(0), call.values().get(1), n), call.number(2, "sigma"));
+        } else if (DelayFile.isNamedBy(text)) {
+            return files.reading(text, n).links();
         }
         return Links.all(delay(text));
     }
 
-    private static Links matrix(long[][] nanos, double sigma) {
-        Delay[][] delays = new Delay[nanos.length][nanos.length];
-        for (int p = 0; p < nanos.length; p++) {
-            for (int q = 0; q < nanos.length; q++) {
-                Duration median = Duration.ofNanos(nanos[p][q]);
-                delays[p][q] = sigma == 0 ? Delay.of(median) : Delay.logNormal(median, sigma);
-            }
-        }
-        return Links.matrix(delays);
+    /** The same classes and folder, with no file read yet. */
+    Models afresh() {
+        return new Models(classes, directory);
+    }
+
+    /** What was read from the file that a parsed text names, for a group of n; empty if it names none. */
+    Optional<String> summary(String text, int n) {
+        return DelayFile.isNamedBy(text) ? Optional.of(files.summary(text, n)) : Optional.empty();
     }
 
     private Delay delay(String text) {
@@ -126,13 +119,10 @@ public final class Models {
 
     /** The hash of the file or user class that a parsed text names; empty if it names neither. */
     Optional<String> identity(String text) {
-        NamedValues call = NamedValues.of(text);
         if (text.startsWith(CLASS)) {
             return own(text, Object.class).map(Object::getClass).map(CodeIdentity::of);
         }
-        return call.is("measured", 2) || call.is("matrix", 2) || call.is("matrix", 3)
-                ? Optional.of(files.identity(call.values().get(0)))
-                : Optional.empty();
+        return DelayFile.isNamedBy(text) ? Optional.of(files.identity(text)) : Optional.empty();
     }
 
     private <T> Optional<T> own(String text, Class<T> wanted) {

@@ -11,6 +11,7 @@ import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
+import dev.earshot.runtime.notation.Spelling;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
@@ -135,9 +136,13 @@ public record Parameters(
 
         private <T> T read(Key key, Read<T> read) {
             try {
-                return read.from(texts.get(key));
-            } catch (IllegalArgumentException e) {
+                String text = texts.get(key);
+                return key.isLiteral(text) ? read.from(text) : Spelling.parse(text, read::from);
+            } catch (DelayFiles.BadFileException e) {
                 problems.put(key, e.getMessage());
+                return null;
+            } catch (IllegalArgumentException e) {
+                problems.put(key, e.getMessage() + "; it is " + key.allowed());
                 return null;
             }
         }
@@ -213,7 +218,9 @@ public record Parameters(
             boolean sameLoss = texts.get(Key.LATER_LOSS).equals("same");
             if (texts.get(Key.CHANGE_AT).equals("never")) {
                 if (!sameDelay || !sameLoss) {
-                    problems.put(Key.CHANGE_AT, "it says never, but what comes later is another network");
+                    problems.put(
+                            Key.CHANGE_AT,
+                            "it says never, but what comes later is another network; it is " + Key.CHANGE_AT.allowed());
                 }
                 return Plan.NOTHING;
             }

@@ -4,7 +4,9 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** One point of the grid: a value of every key, as text. */
 public final class Setting {
@@ -53,6 +55,14 @@ public final class Setting {
     /** The parsed values. */
     public Parameters parameters() {
         return parameters;
+    }
+
+    /** A line for each delay file that it reads: its name, and what was read from it. */
+    public List<String> filesRead() {
+        return Stream.of(Key.DELAY, Key.LATER_DELAY)
+                .flatMap(key -> models.summary(texts.get(key), parameters.n()).stream())
+                .distinct()
+                .toList();
     }
 
     /** The seed of a repetition. It depends only on what is run, not on threads or on the rest of the grid. */

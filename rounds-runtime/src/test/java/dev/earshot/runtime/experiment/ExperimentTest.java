@@ -136,7 +136,7 @@ class ExperimentTest {
         assertThatThrownBy(() -> Toys.read("protocol: ToyLastVoting\ndelay: matrix(" + few + ", ms)\n"))
                 .hasMessageContaining(few + ":2 has 2 numbers; there is one for each of p0 to p2");
         assertThatThrownBy(() -> Toys.read("protocol: ToyLastVoting\nn: 4\ndelay: measured(" + few + ", parsec)\n"))
-                .hasMessageContaining("'1parsec' is not a time");
+                .hasMessageContaining("'parsec' is neither a unit");
     }
 
     @Test

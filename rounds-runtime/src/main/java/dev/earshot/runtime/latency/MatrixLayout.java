@@ -1,0 +1,261 @@
+package dev.earshot.runtime.latency;
+
+import dev.earshot.runtime.table.Numbers;
+import dev.earshot.runtime.table.Row;
+import dev.earshot.runtime.table.Separator;
+import dev.earshot.runtime.table.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A table with a row for each sender, taken apart into its title, its header, its row labels and its delays. */
+final class MatrixLayout {
+    /** So many cells of a row tell what kind of row it is. */
+    private static final int TELLING = 100;
+
+    private final Table table;
+    private final Options options;
+    private final List<Row> rows = new ArrayList<>();
+    private final List<String> labels = new ArrayList<>();
+    private List<Row> above = List.of();
+    private List<String> header = List.of();
+    private int width;
+
+    MatrixLayout(Table table, Options options) {
+        this.table = table;
+        this.options = options;
+        split(table.rows());
+        takeNumericHeader();
+        takeLabels();
+    }
+
+    /** The rows of delays, without their labels. */
+    List<Row> rows() {
+        return rows;
+    }
+
+    /** The number of columns of delays. */
+    int width() {
+        return width;
+    }
+
+    /** The name of each row; none if they have no names. */
+    List<String> labels() {
+        return labels;
+    }
+
+    /** The name of each column of delays; none if they have no names. */
+    List<String> names() {
+        int corner = labels.isEmpty() ? 0 : 1;
+        List<String> names = header.stream()
+                .dropWhile(cell -> header.size() > width && cell.isEmpty())
+                .map(name -> name.replaceFirst("^#\\s*", "").replaceFirst("[ _(\\[]+[mµ]s[)\\]]?$", ""))
+                .toList();
+        if (names.size() < width || (isBlanks() && names.size() > width + corner)) {
+            return List.of();
+        }
+        List<String> keys = labels.stream().map(Names::key).toList();
+        int start = Math.min(corner, names.size() - width);
+        for (int i = Math.min(names.size() - width, 4); i >= 0; i--) {
+            start = keys.contains(Names.key(names.get(i))) ? i : start;
+        }
+        return names.subList(start, start + width);
+    }
+
+    /** The text of all rows above the delays. */
+    String heading() {
+        return Stream.concat(above.stream().map(Row::cells), Stream.of(header))
+                .map(cells -> String.join(" / ", cells))
+                .map(line -> isBlanks() ? line.replace(" / ", " ") : line)
+                .collect(Collectors.joining(" / "));
+    }
+
+    /** The cell above the labels; empty if there is none. */
+    String corner() {
+        return header.size() > width ? header.get(0) : "";
+    }
+
+    private boolean isBlanks() {
+        return table.separator() == Separator.BLANKS;
+    }
+
+    private void split(List<Row> all) {
+        int first = (int) all.stream().takeWhile(row -> !hasDelays(row)).count();
+        if (first == all.size()) {
+            first = (int) all.stream().takeWhile(row -> numbers(row) == 0).count();
+        }
+        if (first == all.size()) {
+            throw new IllegalArgumentException(options.file() + " has no numbers");
+        }
+        int start = first;
+        // up to two rows of a lower triangle, and a row of units, come between the header and two numbers
+        for (int i = first - 1; i >= Math.max(0, first - 4) && header.isEmpty(); i--) {
+            if (isHeader(all.get(i), all.get(first))) {
+                header = all.get(i).cells();
+            } else if (start == i + 1 && isTipOfTriangle(all.get(i), all.get(start))) {
+                start = i;
+            }
+        }
+        above = List.copyOf(all.subList(Math.max(0, start - TELLING), start));
+        all.stream().skip(start).filter(row -> !row.isComment()).forEach(rows::add);
+        while (rows.size() > 1 && isNote(rows.get(rows.size() - 1), rows.get(rows.size() - 2))) {
+            rows.remove(rows.size() - 1);
+        }
+    }
+
+    private static long numbers(Row row) {
+        return row.isComment()
+                ? 0
+                : row.cells().stream().filter(Numbers::isNumber).limit(TELLING).count();
+    }
+
+    /** Two numbers or more, and fewer words among them than a title has. */
+    private boolean hasDelays(Row row) {
+        long words = row.cells().stream()
+                .limit(TELLING)
+                .dropWhile(cell -> !Numbers.isNumber(cell))
+                .filter(Numbers::isText)
+                .count();
+        return numbers(row) >= 2 && (isBlanks() ? 2 * words : words) < numbers(row);
+    }
+
+    private static boolean isHeader(Row row, Row delays) {
+        return row.width() >= Math.max(2, numbers(delays))
+                && row.cells().stream().skip(1).noneMatch(Numbers::isNumber)
+                && row.cells().stream()
+                        .skip(1)
+                        .anyMatch(cell -> Numbers.isText(cell) && Unit.of(cell).isEmpty());
+    }
+
+    /** A row with fewer than two numbers right above one that ends or has a gap where a triangle or a diagonal has. */
+    private static boolean isTipOfTriangle(Row row, Row next) {
+        int label = Numbers.isText(next.cell(0)) ? 1 : 0;
+        return !row.isComment()
+                && row.line() + 1 == next.line()
+                && Numbers.isText(row.cell(0)) == (label == 1)
+                && row.cells().stream().skip(1).noneMatch(Numbers::isText)
+                && next.cells().stream().skip(label + 2L).allMatch(Numbers::isMissing)
+                && numbers(row) < numbers(next);
+    }
+
+    /** Words below the table. A label alone is the last row of an upper triangle if the row before has one number. */
+    private boolean isNote(Row row, Row before) {
+        return !hasDelays(row)
+                && Numbers.isText(row.cell(0))
+                && (row.width() == 1 ? numbers(before) != 1 : Numbers.isText(row.cell(1)));
+    }
+
+    /** A header of numbers: a count above a body that has one row too many, or the row labels again. */
+    private void takeNumericHeader() {
+        Row first = rows.get(0);
+        if (rows.size() < 2 || first.width() < 2) {
+            return;
+        }
+        List<String> afterCorner = first.cells().subList(1, first.width());
+        List<String> firstColumn = column(0).subList(1, rows.size());
+        boolean repeated = afterCorner.equals(firstColumn);
+        boolean isHeader;
+        if (Numbers.isNumber(first.cell(0))) {
+            isHeader = rows.size() == first.width() + 1 && isCount(first.cells());
+            if (repeated && isCount(afterCorner) && options.skip().isEmpty() && isFarFromALine()) {
+                throw new IllegalArgumentException(table.where(first) + " and the first column can be delays or number"
+                        + " the places; add the option 'skip " + first.line() + "' if they number them, or 'skip 0'");
+            }
+        } else {
+            // a symmetric matrix with an empty diagonal repeats its first column too
+            boolean ids = repeated
+                    && (Numbers.isText(first.cell(0))
+                            || Numbers.isNumber(rows.get(1).cell(1)));
+            boolean labelled = isCount(firstColumn) || (header.isEmpty() && Numbers.isText(firstColumn.get(0)));
+            isHeader = rows.size() == first.width() && (ids || (isCount(afterCorner) && labelled));
+        }
+        if (isHeader) {
+            header = first.cells();
+            rows.remove(0);
+        }
+    }
+
+    /** Places on a line have the delays 0, 1, 2, … in their first row and column, and none that is much longer. */
+    private boolean isFarFromALine() {
+        return rows.size() > 3 && Numbers.estimate(rows.get(1).cell(rows.size() - 1)) > 2.0 * rows.size();
+    }
+
+    /** Whether the cells count from 0 or 1. */
+    static boolean isCount(List<String> cells) {
+        return Table.counts(cells) && Numbers.estimate(cells.get(0)) <= 1 && Numbers.estimate(cells.get(0)) >= 0;
+    }
+
+    private void takeLabels() {
+        if (isBlanks()) {
+            rows.replaceAll(MatrixLayout::withOneLabel);
+        }
+        int size =
+                rows.stream().mapToInt(MatrixLayout::widthWithoutRemarks).max().orElseThrow();
+        int columns = 0;
+        while (columns < 4 && isLabelColumn(columns, size - columns - rows.size())) {
+            columns++;
+        }
+        List<String> next = column(columns);
+        boolean inHeader = header.size() >= next.size()
+                && header.subList(header.size() - next.size(), header.size()).equals(next);
+        if (size - columns == rows.size() + 1
+                && (isCount(next) || inHeader)
+                && options.size().isEmpty()) {
+            columns++;
+        }
+        if (columns > 0 && !column(columns - 1).stream().allMatch(String::isEmpty)) {
+            labels.addAll(column(columns - 1));
+        }
+        if (labels.isEmpty() && areColumnNames(column(size))) {
+            labels.addAll(column(size));
+        }
+        int skipped = columns;
+        rows.replaceAll(row -> new Row(row.line(), row.cells().subList(Math.min(skipped, row.width()), row.width())));
+        // the last column of a lower triangle is empty if the diagonal is
+        boolean emptyColumn = size - columns == rows.size() - 1 && numbers(rows.get(0)) == 0;
+        width = size - columns + (emptyColumn ? 1 : 0);
+    }
+
+    /**
+     * Names, an empty margin, or an index before names.
+     *
+     * @param spare how many more columns than rows there are from this one on
+     */
+    private boolean isLabelColumn(int index, int spare) {
+        List<String> cells = column(index);
+        return 2 * cells.stream().filter(Numbers::isText).count() > cells.size()
+                || (spare > 0 && cells.stream().allMatch(String::isEmpty))
+                || (spare > 1 && column(index + 1).stream().allMatch(Numbers::isText));
+    }
+
+    /** Words after the delays are remarks, unless the header has them too. */
+    private boolean areColumnNames(List<String> cells) {
+        Set<String> keys = header.stream().map(Names::key).collect(Collectors.toSet());
+        return cells.stream().allMatch(cell -> Numbers.isText(cell) && keys.contains(Names.key(cell)));
+    }
+
+    private List<String> column(int index) {
+        return rows.stream().map(row -> row.cell(index)).toList();
+    }
+
+    /** Between blanks, "New York" is two cells. */
+    private static Row withOneLabel(Row row) {
+        int words = (int) row.cells().stream().takeWhile(Numbers::isText).count();
+        if (words < 2) {
+            return row;
+        }
+        List<String> cells = new ArrayList<>(row.cells().subList(words - 1, row.width()));
+        cells.set(0, String.join(" ", row.cells().subList(0, words)));
+        return new Row(row.line(), cells);
+    }
+
+    private static int widthWithoutRemarks(Row row) {
+        int width = row.width();
+        while (width > 1 && Numbers.isText(row.cell(width - 1))) {
+            width--;
+        }
+        return width;
+    }
+}

@@ -1,0 +1,208 @@
+package dev.earshot.runtime.latency;
+
+import dev.earshot.runtime.latency.Options.Direction;
+import dev.earshot.runtime.table.DecimalMark;
+import dev.earshot.runtime.table.Numbers;
+import dev.earshot.runtime.text.TextFile;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The round trips in what ping prints on Linux, macOS and Windows, or fping with -c, -C, -l or -e. */
+final class PingOutput {
+    private static final int MAX_LINE = 400;
+    private static final int MAX_HOSTS = 1000;
+    private static final String TIME = "([0-9]+(?:[.,][0-9]+)?)";
+
+    /** The word for "time" depends on the language; the host is the last word before the fields. */
+    private static final Pattern REPLY = Pattern.compile("(?<!\\S)(?:(\\S+) \\()?([^\\s(]+?)\\)?[ \u00A0]?[:,] "
+            + "(?:[^\\s=]+=[0-9]+ ){0,6}[^\\s=<]+([=<])" + TIME + " ?ms\\b");
+
+    private static final Pattern PROBE = Pattern.compile(
+            "(?:\\[[^\\]]*\\] )?(\\S+)(?: \\(\\S+\\))? +: \\[[0-9]+\\], (?:[0-9]+ bytes, " + TIME + " ms|timed out).*");
+    private static final Pattern ALIVE = Pattern.compile("(\\S+)(?: \\(\\S+\\))?(?: is alive)? \\(" + TIME + " ms\\)");
+    private static final Pattern SERIES = Pattern.compile("(\\S+)(?: \\(\\S+\\))? +: ([-0-9][-0-9. ]*)");
+    private static final Pattern ANY_TIME = Pattern.compile("\\p{L}[=<][0-9][0-9.,]* ?ms");
+    private static final Pattern TOTALS = Pattern.compile("([0-9]{1,9}) packets transmitted, ([0-9]{1,9}) ");
+    private static final Pattern WINDOWS_TOTALS = Pattern.compile("Lost = ([0-9]{1,9}) ");
+    private static final Pattern UNANSWERED = Pattern.compile("(?i)request time(d )?out|unreachable");
+    private static final Pattern ONLY_TOTALS =
+            Pattern.compile("xmt/rcv/%loss|packets transmitted|^(PING|Pinging) .*bytes");
+
+    private final Options options;
+    private final Scale scale;
+    private final Samples samples;
+    private final Set<String> hosts = new LinkedHashSet<>();
+    private final Set<String> chosen = new LinkedHashSet<>();
+    private final Set<String> probed = new HashSet<>();
+    private long line;
+    private long lost;
+    private long unanswered;
+    private long belowResolution;
+
+    private PingOutput(TextFile file, Options options) {
+        this.options = options;
+        this.scale = new Scale(
+                options, Numbers.of(DecimalMark.POINT, Stream.of()), Optional.empty(), "", Direction.ROUND_TRIP);
+        this.samples = new Samples(file.name(), file.lines());
+    }
+
+    /** Whether a file with these first lines is such output. */
+    static boolean is(List<String> head) {
+        List<String> lines = head.stream()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.contains("fping "))
+                .toList();
+        boolean table = !lines.isEmpty() && lines.get(lines.size() - 1).matches("[-+0-9.,;\\s]+");
+        return !table
+                && !lines.isEmpty()
+                && (lines.stream().allMatch(line -> SERIES.matcher(line).matches() || line.startsWith("ICMP "))
+                        || lines.stream()
+                                .filter(line -> line.length() <= MAX_LINE)
+                                .anyMatch(line -> REPLY.matcher(line).find()
+                                        || PROBE.matcher(line).matches()
+                                        || (line.contains(" is alive")
+                                                && ALIVE.matcher(line).matches())
+                                        || ONLY_TOTALS.matcher(line).find()));
+    }
+
+    static DelayFile.Reading read(TextFile file, Options options) {
+        if (options.column().isPresent() || options.weights().isPresent()) {
+            throw new IllegalArgumentException(
+                    file.name() + " is the output of ping or fping, which has no columns; the option 'host' chooses");
+        } else if (options.unit().filter(Unit::isScaled).isPresent()
+                && options.direction().isEmpty()) {
+            throw new IllegalArgumentException(file.name() + " has round trips, which are halved anyway; leave "
+                    + options.unit().orElseThrow() + " out, or add the option 'one way' or 'round trip'");
+        }
+        PingOutput output = new PingOutput(file, options);
+        try (BufferedReader lines = new BufferedReader(file.reader())) {
+            int skip = options.skip().orElse(0);
+            for (String text = lines.readLine(); text != null; text = lines.readLine()) {
+                if (++output.line > skip) {
+                    output.add(text.strip());
+                }
+            }
+        } catch (IOException e) {
+            throw TextFile.unreadable(file.name(), e);
+        }
+        return output.reading();
+    }
+
+    private void add(String text) {
+        if (text.contains("(DUP!)") || text.startsWith("#") || addSeries(text)) {
+            return;
+        } else if (text.length() > MAX_LINE) {
+            throw new IllegalArgumentException(options.file() + ":" + line + " is not a line of ping or fping");
+        }
+        if (!addProbe(PROBE.matcher(text)) && !addProbe(ALIVE.matcher(text)) && !addReply(text)) {
+            countLosses(text);
+        }
+    }
+
+    private boolean addSeries(String text) {
+        Matcher series = SERIES.matcher(text);
+        if (!series.matches()) {
+            return false;
+        }
+        // without -q, fping -C prints each time twice
+        if (!probed.contains(series.group(1)) && isChosen(series.group(1), series.group(1))) {
+            Stream.of(series.group(2).split(" +")).forEach(this::addTime);
+        }
+        return true;
+    }
+
+    private boolean addProbe(Matcher probe) {
+        if (!probe.matches()) {
+            return false;
+        }
+        if (isChosen(probe.group(1), probe.group(1))) {
+            if (probed.size() < MAX_HOSTS) {
+                probed.add(probe.group(1));
+            }
+            addTime(probe.group(2) == null ? "-" : probe.group(2));
+        }
+        return true;
+    }
+
+    private boolean addReply(String text) {
+        Matcher reply = REPLY.matcher(text);
+        if (!reply.find()) {
+            return false;
+        }
+        if (isChosen(reply.group(1) == null ? reply.group(2) : reply.group(1), reply.group(2))) {
+            boolean below = reply.group(3).equals("<");
+            belowResolution += below ? 1 : 0;
+            addTime(below ? Double.toString(Numbers.estimate(reply.group(4)) / 2) : reply.group(4));
+        }
+        return true;
+    }
+
+    private void countLosses(String text) {
+        Matcher totals = TOTALS.matcher(text);
+        Matcher windows = WINDOWS_TOTALS.matcher(text);
+        if (totals.find()) {
+            lost += Math.max(0, Long.parseLong(totals.group(1)) - Long.parseLong(totals.group(2)));
+        } else if (windows.find()) {
+            lost += Long.parseLong(windows.group(1));
+        } else if (UNANSWERED.matcher(text).find()) {
+            unanswered++;
+        } else if (ANY_TIME.matcher(text).find()) {
+            throw new IllegalArgumentException(options.file() + ":" + line + " has a time, but not as ping prints it;"
+                    + " remove the line, or put the times in a table");
+        }
+    }
+
+    private void addTime(String millis) {
+        if (millis.equals("-")) {
+            lost++;
+        } else {
+            samples.add(scale.nanos(millis.replace(',', '.') + "ms", options.file(), line));
+        }
+    }
+
+    private boolean isChosen(String name, String address) {
+        boolean wanted = options.host()
+                .map(host -> host.replaceFirst("^\\[(.*)\\]$", "$1"))
+                .map(host -> host.equals("all") || host.equalsIgnoreCase(name) || host.equalsIgnoreCase(address))
+                .orElse(true);
+        if (hosts.size() < MAX_HOSTS) {
+            hosts.add(address);
+        }
+        if (wanted && chosen.size() < MAX_HOSTS) {
+            chosen.add(address);
+        }
+        return wanted;
+    }
+
+    private DelayFile.Reading reading() {
+        String all = Names.list(List.copyOf(hosts));
+        if (options.host().isEmpty() && hosts.size() > 1) {
+            throw new IllegalArgumentException(options.file() + " has replies from " + all
+                    + "; add the option 'host NAME' to choose one, or 'host all'");
+        } else if (chosen.isEmpty() && !hosts.isEmpty()) {
+            throw new IllegalArgumentException(
+                    options.file() + " has no reply from " + options.host().orElseThrow() + "; its hosts are " + all);
+        } else if (samples.count() == 0) {
+            throw new IllegalArgumentException(
+                    options.file()
+                            + " is the output of ping or fping, but has no time of a reply; run ping without -q, or fping with -C");
+        }
+        // the totals of ping do not say whose they are
+        long missing = hosts.size() > chosen.size() && probed.isEmpty() ? 0 : Math.max(lost, unanswered);
+        return new DelayFile.Reading(
+                samples.links(),
+                Names.count(samples.count(), "ping") + " of " + Names.list(List.copyOf(chosen)) + ", " + scale.summary()
+                        + (belowResolution == 0
+                                ? ""
+                                : "; " + belowResolution + " with only an upper bound taken as half of it")
+                        + (missing == 0 ? "" : "; " + missing + " lost and left out, which 'loss' can model"));
+    }
+}
