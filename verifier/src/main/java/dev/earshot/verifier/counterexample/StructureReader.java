@@ -37,22 +37,9 @@ final class StructureReader {
     private final TransitionSystem system;
     private final Structure structure;
 
-    /** Whether a record must hold what the structure says, and not just be what its constructor makes of that. */
-    private final boolean isExact;
-
     StructureReader(TransitionSystem system, Structure structure) {
-        this(system, structure, true);
-    }
-
-    private StructureReader(TransitionSystem system, Structure structure, boolean isExact) {
         this.system = system;
         this.structure = structure;
-        this.isExact = isExact;
-    }
-
-    /** For runs from the start, which count for what they do when executed, whatever the structure says of them. */
-    static StructureReader ofRun(TransitionSystem system, Structure structure) {
-        return new StructureReader(system, structure, false);
     }
 
     int n() {
@@ -104,8 +91,8 @@ final class StructureReader {
 
     private Object java(Layout layout, Tense moment, List<Value> at) {
         boolean isGiven = layout.functions().stream().map(moment::of).anyMatch(structure.functions()::contains);
-        // the state after the round is the code's to make
-        return isExact && isGiven && moment != Tense.AFTER
+        // a record that a constructor changed would not be the model's; the state after the round is the code's to make
+        return isGiven && moment != Tense.AFTER
                 ? JavaValues.readExactly(layout, this::value, n(), at, moment)
                 : JavaValues.read(layout, this::value, n(), at, moment);
     }
