@@ -59,7 +59,8 @@ public final class Specifications {
                 .toList();
     }
 
-    private static List<Class<?>> inInterfaces(Class<?> process) {
+    /** The specifications nested in the most specific of the interfaces that have one. */
+    public static List<Class<?>> inInterfaces(Class<?> process) {
         Set<Class<?>> holders = new LinkedHashSet<>();
         addInterfaces(process, holders);
         holders.removeIf(type -> nestedIn(type).isEmpty());

@@ -9,7 +9,9 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -22,11 +24,17 @@ final class References {
     /** Where code goes on from elsewhere, so that the instruction before did not push what is on the stack. */
     private final Set<LabelNode> targets = new HashSet<>();
 
-    private References(ClassFiles.Code code) {
+    References(ClassFiles.Code code) {
         this.code = code;
         for (AbstractInsnNode each : code.method().instructions) {
             if (each instanceof JumpInsnNode jump) {
                 targets.add(jump.label);
+            } else if (each instanceof TableSwitchInsnNode table) {
+                targets.add(table.dflt);
+                targets.addAll(table.labels);
+            } else if (each instanceof LookupSwitchInsnNode lookup) {
+                targets.add(lookup.dflt);
+                targets.addAll(lookup.labels);
             }
         }
     }
@@ -42,7 +50,7 @@ final class References {
     }
 
     /** The instruction that is always executed right before; null if there is none. */
-    private AbstractInsnNode before(AbstractInsnNode instruction) {
+    AbstractInsnNode before(AbstractInsnNode instruction) {
         AbstractInsnNode before = instruction.getPrevious();
         while (before != null && before.getOpcode() < 0) {
             if (before instanceof LabelNode label && targets.contains(label)) {

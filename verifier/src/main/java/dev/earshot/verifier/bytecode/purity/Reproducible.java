@@ -1,13 +1,9 @@
 package dev.earshot.verifier.bytecode.purity;
 
-import dev.earshot.specs.Condition;
-import dev.earshot.specs.IntTerm;
-import dev.earshot.specs.LocalClaim;
-import dev.earshot.specs.PairClaim;
+import dev.earshot.specs.Global;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
-import dev.earshot.specs.StateClaim;
-import dev.earshot.specs.Term;
+import dev.earshot.specs.loading.Specifications;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Refusals;
@@ -26,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -33,6 +30,7 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -47,10 +45,6 @@ import org.objectweb.asm.tree.TypeInsnNode;
  * and no run.
  */
 public final class Reproducible {
-    /** Lambdas of these are read where they are claims, and not run before. */
-    private static final Set<Class<?>> CLAIMS =
-            Set.of(StateClaim.class, PairClaim.class, LocalClaim.class, Condition.class, Term.class, IntTerm.class);
-
     private record Task(ClassFiles.Code code, Site caller) {}
 
     /** A call that is dispatched, with where it is. */
@@ -65,6 +59,7 @@ public final class Reproducible {
 
     private final List<Dispatched> dispatched = new ArrayList<>();
     private final Initialisers initialisers = new Initialisers();
+    private final StoredLambdas lambdas = new StoredLambdas();
     /** What is being looked at; null at first. */
     private ClassFiles.Code current;
 
@@ -76,24 +71,31 @@ public final class Reproducible {
         this.refusals = refusals;
     }
 
-    /** The constructors of the process, and the specification nested in its class or in the nearest superclass. */
+    /** The constructors of the process, and the specifications of its class and superclasses. */
     public void requireOf(Class<?> process) {
         makes(process);
         constructors(process);
         for (Class<?> c = process; c != RoundProcess.class; c = c.getSuperclass()) {
             for (Class<?> inner : c.getDeclaredClasses()) {
                 if (Specification.class.isAssignableFrom(inner)) {
-                    makes(inner);
-                    constructors(inner);
-                    Method specify = files.selected(inner, "specify", "(Ldev/earshot/specs/Spec;)V");
-                    add(files.code(specify), null);
+                    specification(inner);
                 }
             }
         }
+        Specifications.inInterfaces(process).forEach(this::specification);
         finish();
     }
 
+    private void specification(Class<?> type) {
+        makes(type);
+        constructors(type);
+        add(files.code(files.selected(type, "specify", "(Ldev/earshot/specs/Spec;)V")), null);
+    }
+
     private void makes(Class<?> type) {
+        if (Global.class.isAssignableFrom(type)) {
+            throw changing("a global state of your own, on which claims can be run,");
+        }
         Set<ClassFiles.Code> makers = made.computeIfAbsent(type, each -> new LinkedHashSet<>());
         if (current != null) {
             makers.add(current);
@@ -152,6 +154,7 @@ public final class Reproducible {
             current = null;
             if (open.isEmpty()) {
                 dispatch();
+                lookAtCalledLambdas();
             }
         }
         for (ClassFiles.Code code : initialisers.entangled()) {
@@ -159,6 +162,21 @@ public final class Reproducible {
                     new Site(null, code, Lines.first(code.method())),
                     changing(
                             "a field of a class that uses another one, which uses the first, before both are initialised,"));
+        }
+    }
+
+    private void lookAtCalledLambdas() {
+        for (var due = lambdas.due(); !due.isEmpty(); due = lambdas.due()) {
+            for (StoredLambdas.Lambda lambda : due) {
+                current = lambda.code();
+                try {
+                    lambda(lambda.instruction(), lambda.code(), lambda.site());
+                } catch (Unreadable problem) {
+                    refusals.add(lambda.site(), problem);
+                }
+            }
+            // a method reference is a call that has no code of its own to be opened
+            dispatch();
         }
     }
 
@@ -183,6 +201,22 @@ public final class Reproducible {
             }
         } else if (instruction instanceof LabelNode label) {
             requireUncaught(label, code);
+        } else if (instruction instanceof LdcInsnNode literal) {
+            literal(literal.cst, code, site);
+        }
+    }
+
+    private void literal(Object value, ClassFiles.Code code, Site site) {
+        if (value instanceof ConstantDynamic computed) {
+            throw changing(
+                    "a call of " + computed.getBootstrapMethod().getOwner().replace('/', '.'));
+        }
+        if (value instanceof Type type && type.getSort() == Type.OBJECT) {
+            Class<?> named = ClassFiles.load(type.getInternalName(), code.owner());
+            // Enum.valueOf initialises the class that it is given
+            if (named.isEnum() && !named.isAssignableFrom(code.owner())) {
+                initialised(named, site);
+            }
         }
     }
 
@@ -230,7 +264,7 @@ public final class Reproducible {
         boolean asksForClass = call.name.equals("getClass") && call.desc.equals("()Ljava/lang/Class;");
         Class<?> owner = asksForClass ? Object.class : ClassFiles.load(call.owner, code.owner());
         if (!isRead(owner)) {
-            if (CLAIMS.contains(owner)) {
+            if (ModelCalls.FUNCTIONS.contains(owner)) {
                 throw changing("a call of a claim or condition", call.name);
             }
             requireLiteral(owner, call.name);
@@ -239,6 +273,9 @@ public final class Reproducible {
             }
             if (ClassFiles.isOfJdk(owner) && !Deterministic.isSame(owner, call.name, call.desc)) {
                 throw changing(owner.getSimpleName() + "." + call.name, call.name);
+            }
+            if (ClassFiles.isOfModel(owner)) {
+                ofModel(owner, call, code, site);
             }
             boolean isDispatched =
                     call.getOpcode() == Opcodes.INVOKEINTERFACE || call.getOpcode() == Opcodes.INVOKEVIRTUAL;
@@ -264,6 +301,18 @@ public final class Reproducible {
         }
     }
 
+    private void ofModel(Class<?> owner, MethodInsnNode call, ClassFiles.Code code, Site site) {
+        if (call.name.equals("<init>")) {
+            if (!ModelCalls.isConstructible(owner)) {
+                throw changing("a new " + owner.getSimpleName(), owner.getSimpleName());
+            }
+            return;
+        }
+        Method method = files.method(owner, call.name, call.desc);
+        runs(method, site);
+        ModelCalls.calledFunctions(method).forEach(function -> lambdas.called(function, call, code));
+    }
+
     /** Names are asked for only where all classes are literals, which the virtual machine does not make. */
     private void requireLiteral(Class<?> owner, String method) {
         asksForNames |= Deterministic.isName(owner, method);
@@ -276,10 +325,13 @@ public final class Reproducible {
     /** A method that a call may run. */
     private void runs(Method method, Site site) {
         Class<?> owner = method.getDeclaringClass();
-        if (isRead(owner) && !Modifier.isAbstract(method.getModifiers())) {
+        if (isRead(owner) && Modifier.isNative(method.getModifiers())) {
+            throw changing("the native method " + method.getName(), method.getName());
+        } else if (isRead(owner) && !Modifier.isAbstract(method.getModifiers())) {
             add(files.code(method), site);
-        } else if (ClassFiles.isOfJdk(owner)
-                && !Deterministic.isSame(owner, method.getName(), Type.getMethodDescriptor(method))) {
+        } else if (ClassFiles.isOfModel(owner) && !ModelCalls.isSame(method)
+                || ClassFiles.isOfJdk(owner)
+                        && !Deterministic.isSame(owner, method.getName(), Type.getMethodDescriptor(method))) {
             throw changing(owner.getSimpleName() + "." + method.getName(), method.getName());
         }
     }
@@ -313,21 +365,9 @@ public final class Reproducible {
     private void dynamic(InvokeDynamicInsnNode instruction, ClassFiles.Code code, Site site) {
         String bootstrap = instruction.bsm.getOwner();
         if (bootstrap.equals("java/lang/invoke/LambdaMetafactory")) {
-            if (CLAIMS.stream()
-                    .anyMatch(each -> Type.getReturnType(instruction.desc).equals(Type.getType(each)))) {
-                return;
+            if (!lambdas.keeps(new StoredLambdas.Lambda(instruction, code, site))) {
+                lambda(instruction, code, site);
             }
-            for (Type kept : Type.getArgumentTypes(instruction.desc)) {
-                requireUnchanging(kept, "a lambda");
-            }
-            Handle handle = (Handle) instruction.bsmArgs[1];
-            Class<?> owner = ClassFiles.load(handle.getOwner(), code.owner());
-            int opcode = handle.getTag() == Opcodes.H_INVOKESTATIC ? Opcodes.INVOKESTATIC : Opcodes.INVOKEVIRTUAL;
-            called(
-                    new MethodInsnNode(
-                            opcode, handle.getOwner(), handle.getName(), handle.getDesc(), owner.isInterface()),
-                    code,
-                    site);
         } else if (bootstrap.equals("java/lang/invoke/StringConcatFactory")) {
             for (Type part : Type.getArgumentTypes(instruction.desc)) {
                 if (part.getSort() >= Type.ARRAY && !part.equals(Type.getType(String.class))) {
@@ -339,6 +379,25 @@ public final class Reproducible {
         } else if (!bootstrap.equals("java/lang/runtime/SwitchBootstraps")) {
             throw changing("a call of " + bootstrap.replace('/', '.'));
         }
+    }
+
+    private void lambda(InvokeDynamicInsnNode instruction, ClassFiles.Code code, Site site) {
+        for (Type kept : Type.getArgumentTypes(instruction.desc)) {
+            requireUnchanging(kept, "a lambda");
+        }
+        Handle handle = (Handle) instruction.bsmArgs[1];
+        Class<?> owner = ClassFiles.load(handle.getOwner(), code.owner());
+        int opcode = handle.getTag() == Opcodes.H_INVOKESTATIC ? Opcodes.INVOKESTATIC : Opcodes.INVOKEVIRTUAL;
+        boolean constructs = handle.getTag() == Opcodes.H_NEWINVOKESPECIAL;
+        called(
+                new MethodInsnNode(
+                        constructs ? Opcodes.INVOKESPECIAL : opcode,
+                        handle.getOwner(),
+                        handle.getName(),
+                        handle.getDesc(),
+                        owner.isInterface()),
+                code,
+                site);
     }
 
     /** What the compiler writes for a record, which asks each component for the same. */
