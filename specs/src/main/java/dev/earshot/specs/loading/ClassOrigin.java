@@ -67,7 +67,8 @@ public final class ClassOrigin {
                 : location(type).map(Path::toString).orElse("memory");
     }
 
-    private static boolean isOfCatalogue(Class<?> type) {
+    /** Whether the class file is one of the catalogue that comes with Earshot. */
+    public static boolean isOfCatalogue(Class<?> type) {
         try {
             return type.getName().startsWith(ClassPathLoader.CATALOGUE)
                     && location(type)

@@ -8,6 +8,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.store.KeptText;
 import dev.earshot.verifier.store.ProverCode;
+import dev.earshot.verifier.store.ReportInputs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,12 +24,12 @@ import java.util.TreeSet;
  * Reports of earlier verifications in a folder, a file for each. Only fully successful reports are stored, so failed
  * claims are tried again.
  *
- * <p>The name of a file is a hash of everything on which the report depends: the class files of the algorithm and of
- * all that it uses, its parameters, what was asked, the class files of Earshot, and the versions of the solver and the
- * virtual machine. Algorithms are therefore named by their class, which makes them.
+ * <p>The name of a file is a hash of the question: the algorithm, its parameters, what was asked, the class files of
+ * Earshot, and the versions of the solver and the virtual machine. Its first line has the {@link ReportInputs} of the
+ * verification, and the report counts only while these are unchanged.
  */
 public final class ReportStore {
-    private static final String FORMAT = "earshot-report/1";
+    private static final String FORMAT = "earshot-report/2";
 
     private static final String UNCHANGED =
             "all of this is from an earlier verification: neither the algorithm nor Earshot has changed since";
@@ -55,11 +56,16 @@ public final class ReportStore {
      */
     public Optional<Report> find(Class<?> type, Map<String, Integer> parameters, Options options, Set<String> claims) {
         long start = System.nanoTime();
-        return place(type, parameters, options, claims)
-                .flatMap(KeptText::read)
-                .flatMap(new StoredReport(type)::read)
-                .map(report -> remembered(
-                        report, Protocol.of(type, parameters).origin(), Duration.ofNanos(System.nanoTime() - start)));
+        return place(type, parameters, options, claims).flatMap(KeptText::read).flatMap(text -> {
+            Protocol<?> protocol = Protocol.of(type, parameters);
+            int end = text.indexOf('\n');
+            if (end < 0 || !ReportInputs.areUnchanged(text.substring(0, end), protocol)) {
+                return Optional.empty();
+            }
+            return new StoredReport(type)
+                    .read(text.substring(end + 1))
+                    .map(report -> remembered(report, protocol.origin(), Duration.ofNanos(System.nanoTime() - start)));
+        });
     }
 
     /** Stores a report if it is fully successful and no solver check timed out. */
@@ -69,7 +75,10 @@ public final class ReportStore {
                 && report.stoppedByClock() == 0
                 && report.secondOpinion().isEmpty()) {
             place(type, parameters, options, claims)
-                    .ifPresent(place -> KeptText.keep(place, new StoredReport(type).write(report)));
+                    .ifPresent(place -> KeptText.keep(
+                            place,
+                            ReportInputs.of(Protocol.of(type, parameters)) + "\n"
+                                    + new StoredReport(type).write(report)));
         }
     }
 
