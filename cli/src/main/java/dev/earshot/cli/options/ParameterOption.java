@@ -2,13 +2,11 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.ProcessHost.Limits;
-import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.parameters.SmallestParameters;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Option;
@@ -17,8 +15,6 @@ import picocli.CommandLine.Option;
 public final class ParameterOption {
     /** A number of processes for which the catalogue has values that the algorithms allow. */
     private static final int SOME_N = 4;
-    /** Groups up to this size are tried to find values for parameters of which nothing is known. */
-    private static final int LARGEST_TRIED = 7;
     /** Groups up to this size are tried to find one that allows the values given. */
     private static final int SMALL = 64;
     /** Larger ones are tried if they are near a multiple of a value, up to this many times. */
@@ -83,44 +79,8 @@ public final class ParameterOption {
     }
 
     private Map<String, Integer> forAnyGroup(Class<?> type) {
-        Map<String, String> known = Protocol.parameterTexts(type);
-        Map<String, Integer> values = knownValues(type, SOME_N, known);
-        List<String> missing =
-                known.keySet().stream().filter(key -> !values.containsKey(key)).toList();
-        if (missing.isEmpty()) {
-            return values;
-        }
-        for (int n = 1; n <= LARGEST_TRIED; n++) {
-            Optional<Map<String, Integer>> allowed = allowed(type, values, missing, n);
-            if (allowed.isPresent()) {
-                return allowed.get();
-            }
-        }
-        return values(type, SOME_N);
-    }
-
-    private static Optional<Map<String, Integer>> allowed(
-            Class<?> type, Map<String, Integer> values, List<String> missing, int n) {
-        if (missing.isEmpty()) {
-            Map<String, Integer> candidate = new LinkedHashMap<>(values);
-            try {
-                return Protocols.make(type, candidate).brokenConstraint(n).isEmpty()
-                        ? Optional.of(candidate)
-                        : Optional.empty();
-            } catch (ProtocolException e) {
-                // a constructor may refuse values; if it refuses all, the operator is asked for some
-                return Optional.empty();
-            }
-        }
-        for (int value = 0; value <= n; value++) {
-            Map<String, Integer> more = new LinkedHashMap<>(values);
-            more.put(missing.get(0), value);
-            Optional<Map<String, Integer>> found = allowed(type, more, missing.subList(1, missing.size()), n);
-            if (found.isPresent()) {
-                return found;
-            }
-        }
-        return Optional.empty();
+        Map<String, Integer> values = knownValues(type, SOME_N, Protocol.parameterTexts(type));
+        return Protocols.linked(type, () -> SmallestParameters.of(type, values)).orElseGet(() -> values(type, SOME_N));
     }
 
     /**
@@ -134,7 +94,7 @@ public final class ParameterOption {
         known.forEach((key, text) -> {
             if (!values.containsKey(key)) {
                 throw new InputException("parameter " + key + " of " + type.getSimpleName() + " has no value (" + text
-                        + "); give it one" + example(type, values, known.keySet(), key, n));
+                        + "); give it one" + example(type, values, key, n));
             }
         });
         return values;
@@ -144,10 +104,8 @@ public final class ParameterOption {
      * A value that a group of n allows together with those known, as an example; without one if none of the smallest is
      * allowed.
      */
-    private static String example(Class<?> type, Map<String, Integer> values, Set<String> known, String key, int n) {
-        List<String> missing =
-                known.stream().filter(each -> !values.containsKey(each)).toList();
-        return allowed(type, values, missing, n)
+    private static String example(Class<?> type, Map<String, Integer> values, String key, int n) {
+        return Protocols.linked(type, () -> SmallestParameters.of(type, values, n))
                 .map(found -> ", as in -P " + key + "=" + found.get(key))
                 .orElse(" that its constraints allow, with -P " + key + "=VALUE");
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** The algorithms that can be named. */
 public final class Protocols {
@@ -105,8 +106,17 @@ public final class Protocols {
      * @throws dev.earshot.specs.ProtocolException if it breaks a rule of the model
      */
     public static Protocol<?> make(Class<?> type, Map<String, Integer> parameters) {
+        return linked(type, () -> Protocol.of(type, parameters));
+    }
+
+    /**
+     * The result of code that uses the class.
+     *
+     * @throws InputException if a class that it uses cannot be loaded
+     */
+    static <T> T linked(Class<?> type, Supplier<T> use) {
         try {
-            return Protocol.of(type, parameters);
+            return use.get();
         } catch (LinkageError e) {
             throw new InputException(
                     "class " + type.getName() + " cannot be used: " + e + "; what it uses is to be on --classpath, too",

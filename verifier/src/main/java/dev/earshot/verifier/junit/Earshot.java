@@ -2,6 +2,7 @@ package dev.earshot.verifier.junit;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.parameters.SmallestParameters;
 import dev.earshot.verifier.Verifier;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -24,7 +25,8 @@ public final class Earshot {
     private Earshot() {}
 
     /**
-     * Verifies the protocol of a class that has no parameters.
+     * Verifies the protocol of a class. Its parameters get the smallest values that it allows, as on the command line;
+     * the proof is for all values.
      *
      * @throws dev.earshot.specs.ProtocolException if the class is not a protocol
      */
@@ -38,12 +40,13 @@ public final class Earshot {
     }
 
     /**
-     * Verifies the protocol of a class that has no parameters, with the given verifier.
+     * Verifies the protocol of a class, with the given verifier.
      *
      * @throws dev.earshot.specs.ProtocolException if the class is not a protocol
      */
     public static Verification verify(ProtocolVerifier verifier, Class<?> type) {
-        Protocol<?> protocol = Protocol.of(type, Map.of());
+        Protocol<?> protocol =
+                Protocol.of(type, SmallestParameters.of(type, Map.of()).orElse(Map.of()));
         return Verification.of(verifier.verify(protocol), TraceFiles.ofClass(protocol));
     }
 
