@@ -3,6 +3,8 @@ package dev.earshot.maven;
 import dev.earshot.cli.Shell;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
+import dev.earshot.specs.loading.CompiledProtocols;
+import dev.earshot.specs.loading.CompiledProtocols.Found;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.PrintStream;
@@ -11,6 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.apache.maven.model.Model;
+import org.apache.maven.model.Plugin;
+import org.apache.maven.model.PluginExecution;
 import org.apache.maven.plugin.AbstractMojo;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
@@ -18,6 +24,7 @@ import org.apache.maven.plugins.annotations.LifecyclePhase;
 import org.apache.maven.plugins.annotations.Mojo;
 import org.apache.maven.plugins.annotations.Parameter;
 import org.apache.maven.plugins.annotations.ResolutionScope;
+import org.codehaus.plexus.util.xml.Xpp3Dom;
 
 /**
  * Proves the claims of the project's protocols for every number of processes, and fails the build where one does not
@@ -44,6 +51,10 @@ public final class VerifyMojo extends AbstractMojo {
     @Parameter(property = "earshot.out", defaultValue = "${project.build.directory}/earshot")
     File out;
 
+    /** Whether a module without protocols fails the build. Otherwise it is skipped. */
+    @Parameter(property = "earshot.failIfNoProtocols", defaultValue = "false")
+    boolean failIfNoProtocols;
+
     /** Whether to skip verification. */
     @Parameter(property = "earshot.skip", defaultValue = "false")
     boolean skip;
@@ -57,21 +68,94 @@ public final class VerifyMojo extends AbstractMojo {
     @Parameter(defaultValue = "${project.compileClasspathElements}", readonly = true, required = true)
     List<String> classPath;
 
+    @Parameter(defaultValue = "${project.model}", readonly = true, required = true)
+    Model model = new Model();
+
     @Override
     public void execute() throws MojoExecutionException, MojoFailureException {
         if (skip) {
             getLog().info("skipped, as earshot.skip says");
             return;
         }
+        if (model.getPackaging().equals("pom")
+                && (protocols.isEmpty() || !model.getModules().isEmpty())) {
+            getLog().info("skipped: a module with packaging pom has no classes");
+            return;
+        }
         List<String> places = classPath.stream()
                 .filter(place -> Files.isReadable(Path.of(place)))
                 .toList();
-        List<String> names = protocols.isEmpty() ? ProtocolClasses.in(classes.toPath(), places, this::warn) : protocols;
-        if (names.isEmpty()) {
-            throw new MojoExecutionException("there is no protocol in " + classes
-                    + ": no class there extends RoundProcess and has a nested Specification; name those of another place in"
-                    + " <protocols>");
+        List<Found> found = ProtocolClasses.in(classes.toPath(), places);
+        if (!(found.isEmpty() && protocols.isEmpty())
+                && model.getBuild() != null
+                && model.getBuild().getPlugins().stream().anyMatch(VerifyMojo::choosesJdk)) {
+            getLog().warn("Earshot cannot follow Maven's toolchain: it verifies on " + mavensJava()
+                    + "; run Maven on the JDK of the toolchain to verify on that");
         }
+        List<String> names = protocols.isEmpty() ? chosen(found) : named(found);
+        if (!names.isEmpty()) {
+            verify(names, places);
+        } else if (failIfNoProtocols) {
+            throw new MojoExecutionException("there is no protocol in " + classes
+                    + ": no class there extends RoundProcess and has claims; name those of another place in"
+                    + " <protocols>");
+        } else {
+            getLog().info("skipped: there is no protocol with claims in " + classes);
+        }
+    }
+
+    /** All that can be verified; the others are named in the log. */
+    private List<String> chosen(List<Found> found) throws MojoExecutionException {
+        List<String> names = new ArrayList<>();
+        List<String> unloadable = new ArrayList<>();
+        for (Found each : found) {
+            switch (each.kind()) {
+                case PROTOCOL -> names.add(each.name());
+                case ABSTRACT -> getLog().info(leftOut(each.name(), each.reason()));
+                case NOT_STATIC, WITHOUT_CLAIMS -> getLog().warn(leftOut(each.name(), each.reason()));
+                case UNLOADABLE -> unloadable.add(each.name() + " may be a protocol, and " + each.reason());
+            }
+        }
+        if (!unloadable.isEmpty()) {
+            throw new MojoExecutionException("nothing was verified: " + String.join("; ", unloadable)
+                    + "; Earshot loads classes on " + mavensJava()
+                    + " and cannot follow a toolchain, so run Maven on a JDK that loads them, add what they use to the"
+                    + " dependencies, or name the other classes in <protocols>");
+        }
+        return names;
+    }
+
+    /** Those of the configuration; the others are named in the log. */
+    private List<String> named(List<Found> found) {
+        for (Found each : found) {
+            String name = each.name();
+            if (protocols.stream()
+                    .noneMatch(given -> given.equals(name) || CompiledProtocols.hasSimpleName(name, given))) {
+                getLog().info(leftOut(name, "it is not in <protocols>"));
+            }
+        }
+        return protocols;
+    }
+
+    private static String leftOut(String name, String reason) {
+        return name + " is left out: " + reason;
+    }
+
+    private static boolean choosesJdk(Plugin plugin) {
+        return plugin.getArtifactId().equals("maven-toolchains-plugin")
+                || plugin.getArtifactId().equals("maven-compiler-plugin")
+                        && Stream.concat(
+                                        Stream.of(plugin.getConfiguration()),
+                                        plugin.getExecutions().stream().map(PluginExecution::getConfiguration))
+                                .anyMatch(it ->
+                                        it instanceof Xpp3Dom settings && settings.getChild("jdkToolchain") != null);
+    }
+
+    private static String mavensJava() {
+        return "the Java " + Runtime.version().feature() + " that runs Maven";
+    }
+
+    private void verify(List<String> names, List<String> places) throws MojoExecutionException, MojoFailureException {
         List<String> arguments = new ArrayList<>(List.of("verify"));
         arguments.addAll(names);
         arguments.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
@@ -89,10 +173,6 @@ public final class VerifyMojo extends AbstractMojo {
                 throw new MojoExecutionException(
                         "nothing was verified: " + text(problems).strip());
         }
-    }
-
-    private void warn(String unknown) {
-        getLog().warn("cannot be loaded, so it is not verified if it is a protocol: " + unknown);
     }
 
     private Console console(ByteArrayOutputStream out, ByteArrayOutputStream err) {

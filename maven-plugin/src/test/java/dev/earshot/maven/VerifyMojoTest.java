@@ -8,17 +8,69 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.apache.maven.model.Build;
+import org.apache.maven.model.Plugin;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
+import org.apache.maven.plugin.logging.SystemStreamLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class VerifyMojoTest {
     private static final Path TUTORIAL = Path.of("../docs/tutorial/tutorial");
 
+    private static final String FAMILY = """
+        import dev.earshot.specs.*;
+        import java.util.*;
+
+        public class Plain {
+            static class Other {}
+
+            abstract static class Base extends RoundProcess<Integer, Integer> {
+                int x;
+
+                protected void init(Integer input) {}
+                protected List<Round<?>> rounds() { return List.of(new Step()); }
+                protected Optional<Integer> output() { return Optional.empty(); }
+
+                final class Step extends Round<Integer> {
+                    public void send(Outbox<Integer> out) {}
+                    public void update(Mailbox<Integer> in) { x = 1; }
+                }
+            }
+
+            abstract static class Claiming extends Base {
+                static class Claims implements Specification<Claiming> {
+                    public void specify(Spec<Claiming> spec) { spec.invariant("zero", g -> g.forAll(p -> p.x == 0)); }
+                }
+            }
+
+            interface Bounded {
+                class Claims implements Specification<Base> {
+                    public void specify(Spec<Base> spec) { spec.invariant("below one", g -> g.forAll(p -> p.x < 1)); }
+                }
+            }
+
+            private static class Heir extends Claiming {
+                @Parameter("unused") final int f;
+
+                Heir(int f) { this.f = f; }
+            }
+
+            static class Mixed extends Base implements Bounded {}
+
+            static class Silent extends Base {}
+
+            Object anonymous = new Claiming() {};
+        }
+        """;
+
     @TempDir
     Path project;
+
+    private final List<String> log = new ArrayList<>();
 
     @Test
     void the_protocols_of_a_project_are_found_and_proved() throws Exception {
@@ -41,8 +93,69 @@ class VerifyMojoTest {
     }
 
     @Test
-    void a_project_without_protocols_is_no_success() throws Exception {
+    void a_module_without_protocols_is_skipped() throws Exception {
+        compiled("public class Plain {}").execute();
+
+        assertThat(log)
+                .containsExactly("info: skipped: there is no protocol with claims in " + project.resolve("classes"));
+    }
+
+    @Test
+    void a_parent_is_skipped_even_if_it_names_the_protocols_of_its_modules() throws Exception {
         VerifyMojo mojo = mojo();
+        mojo.model.setPackaging("pom");
+        mojo.model.addModule("child");
+        mojo.protocols = List.of("child.Vote");
+
+        mojo.execute();
+
+        assertThat(log).containsExactly("info: skipped: a module with packaging pom has no classes");
+    }
+
+    @Test
+    void inherited_claims_are_verified_and_what_is_left_out_is_named() throws Exception {
+        VerifyMojo mojo = compiled(FAMILY);
+
+        assertThatThrownBy(mojo::execute).isInstanceOf(MojoFailureException.class);
+
+        assertThat(project.resolve("out"))
+                .isDirectoryContaining("glob:**/verify-Heir-zero.itf.json")
+                .isDirectoryContaining("glob:**/verify-Mixed-below-one.itf.json");
+        assertThat(log)
+                .anyMatch(line -> line.startsWith("info: RESULT ") && line.contains(" protocols=2 "))
+                .filteredOn(line -> line.contains(" is left out"))
+                .containsExactly(
+                        "warn: Plain$1 is left out: it is an anonymous, local or inner class, which only the code around it can construct",
+                        "info: Plain$Base is left out: it is abstract",
+                        "info: Plain$Claiming is left out: it is abstract",
+                        "warn: Plain$Silent is left out: it has no claims: no Specification is nested in it, in a superclass or in an interface");
+    }
+
+    @Test
+    void a_protocol_for_a_newer_java_fails_the_build_and_other_such_classes_do_not() throws Exception {
+        VerifyMojo mojo = compiled(FAMILY);
+        for (String name : List.of("Plain$Heir", "Plain$Other")) {
+            Path file = project.resolve("classes/" + name + ".class");
+            byte[] bytes = Files.readAllBytes(file);
+            bytes[7] = 127;
+            Files.write(file, bytes);
+        }
+        Plugin toolchains = new Plugin();
+        toolchains.setArtifactId("maven-toolchains-plugin");
+        mojo.model.setBuild(new Build());
+        mojo.model.getBuild().addPlugin(toolchains);
+
+        assertThatThrownBy(mojo::execute)
+                .isInstanceOf(MojoExecutionException.class)
+                .hasMessageContaining("Plain$Heir may be a protocol, and it cannot be loaded")
+                .hasMessageNotContaining("Plain$Other");
+        assertThat(log).anyMatch(line -> line.startsWith("warn: Earshot cannot follow Maven's toolchain"));
+    }
+
+    @Test
+    void a_module_without_protocols_fails_where_that_is_asked_for() throws Exception {
+        VerifyMojo mojo = mojo();
+        mojo.failIfNoProtocols = true;
 
         assertThatThrownBy(mojo::execute)
                 .isInstanceOf(MojoExecutionException.class)
@@ -71,17 +184,37 @@ class VerifyMojoTest {
 
     /** The goal in a project with these protocols of the tutorial. */
     private VerifyMojo mojo(String... protocols) throws IOException {
+        return mojo(Stream.of(protocols)
+                .map(name -> TUTORIAL.resolve(name + ".java"))
+                .toList());
+    }
+
+    /** The goal in a project with one class, called {@code Plain}. */
+    private VerifyMojo compiled(String source) throws IOException {
+        return mojo(List.of(Files.writeString(project.resolve("Plain.java"), source)));
+    }
+
+    private VerifyMojo mojo(List<Path> sources) throws IOException {
         Path classes = Files.createDirectories(project.resolve("classes"));
-        if (protocols.length > 0) {
+        if (!sources.isEmpty()) {
             List<String> arguments = new ArrayList<>(
                     List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString()));
-            for (String protocol : protocols) {
-                arguments.add(TUTORIAL.resolve(protocol + ".java").toString());
-            }
+            sources.forEach(source -> arguments.add(source.toString()));
             assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                     .isZero();
         }
         VerifyMojo mojo = new VerifyMojo();
+        mojo.setLog(new SystemStreamLog() {
+            @Override
+            public void info(CharSequence line) {
+                log.add("info: " + line);
+            }
+
+            @Override
+            public void warn(CharSequence line) {
+                log.add("warn: " + line);
+            }
+        });
         mojo.format = "html";
         mojo.out = project.resolve("out").toFile();
         mojo.directory = project.toFile();

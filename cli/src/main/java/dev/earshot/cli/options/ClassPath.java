@@ -76,10 +76,7 @@ public final class ClassPath {
     List<Found> named(String simpleName) {
         try {
             return CompiledProtocols.in(
-                    List.copyOf(places.keySet()),
-                    loader,
-                    name -> name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1)
-                            .equalsIgnoreCase(simpleName));
+                    List.copyOf(places.keySet()), loader, name -> CompiledProtocols.hasSimpleName(name, simpleName));
         } catch (UncheckedIOException e) {
             throw new InputException("--classpath: " + e.getMessage() + "; give folders of class files and jars", e);
         }

@@ -72,6 +72,12 @@ public final class CompiledProtocols {
         return names.stream().flatMap(name -> classify(name, loader).stream()).toList();
     }
 
+    /** Whether a binary name ends in this simple name, in upper or lower case. */
+    public static boolean hasSimpleName(String name, String simpleName) {
+        return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1)
+                .equalsIgnoreCase(simpleName);
+    }
+
     private static Optional<Found> classify(String name, ClassLoader loader) {
         try {
             Class<?> type = Class.forName(name, false, loader);
