@@ -111,7 +111,10 @@ final class Conclusions {
         system.presence().forEach(invariant -> add(claims, invariant, "invariant"));
         List<ObligationReport> definedness = of(Obligations.DEFINEDNESS);
         if (!definedness.isEmpty()) {
-            Place where = new Place(className, definedness.get(0).where().file(), 0);
+            Place where = new Place(
+                    definedness.get(0).where().className(),
+                    definedness.get(0).where().file(),
+                    0);
             claims.add(report(Obligations.DEFINEDNESS, "definedness", where, assumptions(), definedness));
         }
         system.claims().forEach(claim -> add(claims, claim, kind(claim.kind())));

@@ -185,7 +185,14 @@ final class Proofs<P extends RoundProcess<?, ?>> {
     }
 
     static Place place(String className, dev.earshot.verifier.transition.CodePlace where) {
-        return new Place(className, where.file(), where.line());
+        String home = className.substring(0, Math.max(0, className.lastIndexOf('.')));
+        if (where.packageName() == null || where.packageName().equals(home)) {
+            return new Place(className, where.file(), where.line());
+        }
+        // code of another package: a base class, a helper, or a claim of the library
+        String type = where.file().replaceFirst("\\.[^.]*$", "");
+        return new Place(
+                where.packageName().isEmpty() ? type : where.packageName() + "." + type, where.file(), where.line());
     }
 
     private Verdict verdict(Obligation obligation, Outcome outcome) {

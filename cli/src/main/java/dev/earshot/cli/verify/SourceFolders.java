@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The folders with the sources that refusals quote. */
+/** The folders with the sources that reports quote and name. */
 final class SourceFolders {
     private static final List<String> CUSTOMARY = List.of("", "src", "src/main/java", "src/test/java");
 
@@ -26,6 +26,24 @@ final class SourceFolders {
             return Reader.withSources(roots);
         }
         return Reader.withSources(roots);
+    }
+
+    /**
+     * The root of the repository that the folder is in. Outside a repository it is the outermost Maven project around a
+     * module, or else the folder itself.
+     */
+    static Path repository(Path folder) {
+        Path start = folder.toAbsolutePath().normalize();
+        Path project = start;
+        for (Path each = start; each != null; each = each.getParent()) {
+            if (Files.exists(each.resolve(".git"))) {
+                return each;
+            }
+            if (Files.exists(start.resolve("pom.xml")) && Files.exists(each.resolve("pom.xml"))) {
+                project = each;
+            }
+        }
+        return project;
     }
 
     private static List<Path> in(Path folder) {

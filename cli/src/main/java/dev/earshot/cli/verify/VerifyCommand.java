@@ -186,7 +186,9 @@ public final class VerifyCommand implements Command {
         }
         Reports whole = runs.named(Reports.of(reports));
         if (format != Format.TEXT || annotations) {
-            whole = whole.sourcesIn(console.directory());
+            List<Path> near = new ArrayList<>(classPath.places(console));
+            near.add(console.directory());
+            whole = whole.sourcesIn(SourceFolders.repository(console.directory()), near);
         }
         for (Entry entry : leftOut()) {
             (isReadByPeople() ? console.out() : console.err())

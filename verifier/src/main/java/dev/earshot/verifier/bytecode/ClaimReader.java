@@ -54,8 +54,11 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
     }
 
     static CodePlace place(StackTraceElement where) {
+        String type = where.getClassName();
         return new CodePlace(
-                where.getFileName() == null ? where.getClassName() : where.getFileName(), where.getLineNumber());
+                where.getFileName() == null ? type : where.getFileName(),
+                where.getLineNumber(),
+                type.substring(0, Math.max(0, type.lastIndexOf('.'))));
     }
 
     private View view(Tense moment, int round, boolean hearing) {

@@ -14,16 +14,16 @@ final class Annotations {
             report.refusals()
                     .forEach(refusal -> lines.append(command(
                             "error",
-                            reports.sources().path(refusal.where()),
-                            refusal.where(),
+                            reports.sources(),
+                            reports.sources().shown(refusal.where(), report),
                             report.protocol() + " cannot be read",
                             TextReport.refused(refusal))));
             if (report.refusals().isEmpty() && report.claims().isEmpty()) {
                 Place place = new Place(report.className(), "", 0);
                 lines.append(command(
                         "error",
-                        reports.sources().path(place),
-                        place,
+                        reports.sources(),
+                        reports.sources().shown(place, report),
                         report.protocol() + " claims nothing",
                         TextReport.nothingClaimed(report)));
             }
@@ -31,8 +31,8 @@ final class Annotations {
                 if (!claim.verdict().isGood()) {
                     lines.append(command(
                             level(VerdictKind.of(claim.verdict())),
-                            reports.sources().path(claim.where()),
-                            claim.where(),
+                            reports.sources(),
+                            reports.sources().shown(claim.where(), report),
                             report.protocol() + "." + claim.name() + ": "
                                     + claim.verdict().strength(),
                             Explanation.of(report, claim, reports.replays())));
@@ -49,9 +49,9 @@ final class Annotations {
                 : "error";
     }
 
-    private static String command(String level, String file, Place place, String title, String message) {
+    private static String command(String level, Sources sources, Place place, String title, String message) {
         String line = place.line() > 0 ? ",line=" + place.line() : "";
-        return "::" + level + " file=" + property(file) + line + ",title=" + property(title) + "::"
+        return "::" + level + " file=" + property(sources.path(place)) + line + ",title=" + property(title) + "::"
                 + data(message.stripTrailing()) + "\n";
     }
 

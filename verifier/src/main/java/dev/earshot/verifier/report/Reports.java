@@ -54,6 +54,11 @@ public final class Reports {
         return new Reports(reports, Sources.in(root), replays);
     }
 
+    /** The same where several modules may have a file: the one nearest to these places, in their order, is meant. */
+    public Reports sourcesIn(Path root, List<Path> near) {
+        return new Reports(reports, Sources.in(root, near), replays);
+    }
+
     /** Tells how to run counterexamples again. */
     public Reports replayedBy(Replays stored) {
         return new Reports(reports, sources, stored);

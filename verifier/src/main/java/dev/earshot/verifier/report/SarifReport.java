@@ -56,28 +56,42 @@ final class SarifReport {
         ObjectNode invocation = run.putArray("invocations").addObject();
         invocation.put("executionSuccessful", true).put("exitCode", reports.exitCode());
         invocation.set("toolExecutionNotifications", JsonTrees.array(sarif.notifications, note -> note));
-        run.putObject("automationDetails").put("id", "earshot/");
         run.put("columnKind", "utf16CodeUnits");
         run.set("results", JsonTrees.array(sarif.results, result -> result));
         return JsonTrees.text(root);
     }
 
     private void add(Report report) {
+        if (!TextReport.origin(report).isEmpty()) {
+            note(report, report.className() + TextReport.origin(report));
+        }
         report.refusals().forEach(refusal -> {
             String text = TextReport.refused(refusal);
             ObjectNode result = result(
-                    rule("refused", "code", "error", "Code that cannot be read", "nothing was verified"),
+                    rule(
+                            "refused",
+                            "code",
+                            "error",
+                            "Code that cannot be read",
+                            "nothing was verified",
+                            "Rewrite the code as the message says; docs/language.md lists what can be read."),
                     report.protocol() + " cannot be read: " + text,
                     "error",
-                    refusal.where());
+                    location(report, refusal.where(), null));
             fingerprint(result, report.className(), text);
         });
         if (report.refusals().isEmpty() && report.claims().isEmpty()) {
             ObjectNode result = result(
-                    rule("refused", "claims", "error", "A protocol that claims nothing", "nothing was verified"),
+                    rule(
+                            "refused",
+                            "claims",
+                            "error",
+                            "A protocol that claims nothing",
+                            "nothing was verified",
+                            "Nest a Specification in the class, and state its claims there."),
                     TextReport.nothingClaimed(report),
                     "error",
-                    new Place(report.className(), "", 0));
+                    location(report, new Place(report.className(), "", 0), null));
             fingerprint(result, report.className(), "");
         }
         report.claims().stream().filter(claim -> !claim.verdict().isGood()).forEach(claim -> add(report, claim));
@@ -91,7 +105,7 @@ final class SarifReport {
     /** Something that is to be known, and not to be mended. */
     private void note(Report report, String line) {
         ObjectNode notification = JsonTrees.object().put("level", "note");
-        notification.putObject("message").put("text", report.protocol() + ": " + line);
+        text(notification, "message", report.protocol() + ": " + line);
         notifications.add(notification);
     }
 
@@ -99,10 +113,16 @@ final class SarifReport {
         VerdictKind outcome = VerdictKind.of(claim.verdict());
         String level = Annotations.level(outcome);
         ObjectNode result = result(
-                rule(outcome.id(), claim.kind(), level, outcome.title() + ": " + claim.kind(), outcome.meaning()),
+                rule(
+                        outcome.id(),
+                        claim.kind(),
+                        level,
+                        outcome.title() + ": " + claim.kind(),
+                        outcome.meaning(),
+                        help(outcome)),
                 Explanation.of(report, claim, replays).stripTrailing(),
                 level,
-                claim.where());
+                location(report, claim.where(), null));
         fingerprint(result, report.className(), claim.name());
         if (!report.rounds().isEmpty()) {
             result.set(
@@ -110,49 +130,73 @@ final class SarifReport {
                     JsonTrees.array(
                             IntStream.range(0, report.rounds().size()).boxed().toList(), i -> {
                                 RoundReport round = report.rounds().get(i);
-                                return location(round.where(), "round " + round.name())
+                                return location(report, round.where(), "round " + round.name())
                                         .put("id", i);
                             }));
         }
         VerdictKind.trace(claim.verdict()).ifPresent(trace -> codeFlow(result, report, claim, trace));
     }
 
-    private ObjectNode result(int rule, String message, String level, Place where) {
+    private ObjectNode result(int rule, String message, String level, ObjectNode location) {
         ObjectNode result = JsonTrees.object();
         result.put("ruleId", new ArrayList<>(rules.keySet()).get(rule)).put("ruleIndex", rule);
         result.put("level", level);
-        result.putObject("message").put("text", message);
-        result.putArray("locations").add(location(where, null));
+        text(result, "message", message);
+        result.putArray("locations").add(location);
         results.add(result);
         return result;
     }
 
     /** The index of the rule for an outcome of a kind of claim, which is made where it is new. */
-    private int rule(String outcome, String kind, String level, String title, String meaning) {
+    private int rule(String outcome, String kind, String level, String title, String meaning, String help) {
         String id = outcome + "/" + kind;
         rules.computeIfAbsent(id, missing -> {
             ObjectNode rule = JsonTrees.object().put("id", id);
-            rule.putObject("shortDescription").put("text", title);
-            rule.putObject("fullDescription").put("text", title + ": " + meaning + ".");
+            text(rule, "shortDescription", title);
+            text(rule, "fullDescription", title + ": " + meaning + ".");
+            text(rule, "help", help);
             rule.putObject("defaultConfiguration").put("level", level);
             return rule;
         });
         return new ArrayList<>(rules.keySet()).indexOf(id);
     }
 
-    private ObjectNode location(Place place, String message) {
+    /** What to do about an outcome. */
+    private static String help(VerdictKind outcome) {
+        return switch (outcome) {
+            case REFUTED ->
+                "An executed run breaks the claim. Replay it with the command in the message, then correct the algorithm or the claim.";
+            case NOT_INDUCTIVE ->
+                "One step breaks the claim, from a state that the invariants allow. If no run reaches that state, add an invariant that excludes it; earshot infer may find one.";
+            case GIVEN -> "The proof rests on claims that are not proved. Mend those first.";
+            case VACUOUS ->
+                "The premises contradict each other, so a proof says nothing. Weaken the assumptions or constraints.";
+            default ->
+                "The claim is neither proved nor refuted. Look for a counterexample with earshot explore and earshot sample, or add an invariant that helps the goal in the message.";
+        };
+    }
+
+    /** Sets a message string, in which single braces would be placeholders (3.11.5). */
+    private static void text(ObjectNode owner, String property, String text) {
+        owner.putObject(property).put("text", text.replace("{", "{{").replace("}", "}}"));
+    }
+
+    private ObjectNode location(Report report, Place place, String message) {
+        Place shown = sources.shown(place, report);
         ObjectNode location = JsonTrees.object();
         ObjectNode physical = location.putObject("physicalLocation");
-        physical.putObject("artifactLocation").put("uri", sources.uri(place));
-        if (place.line() > 0) {
-            physical.putObject("region").put("startLine", place.line());
+        physical.putObject("artifactLocation").put("uri", sources.uri(shown));
+        if (shown.line() > 0) {
+            physical.putObject("region").put("startLine", shown.line());
         }
         location.putArray("logicalLocations")
                 .addObject()
                 .put("fullyQualifiedName", place.className())
                 .put("kind", "type");
-        if (message != null) {
-            location.putObject("message").put("text", message);
+        if (!shown.equals(place) && place.line() > 0) {
+            text(location, "message", message == null ? "at " + place : message + " (at " + place + ")");
+        } else if (message != null) {
+            text(location, "message", message);
         }
         return location;
     }
@@ -174,21 +218,22 @@ final class SarifReport {
             String sets = IntStream.range(0, heard.n())
                     .mapToObj(p -> "p" + p + " hears " + heard.sets().get(p))
                     .collect(Collectors.joining(", "));
-            steps.add(step(where, "round " + (first + r + 1) + name + ": " + sets));
+            steps.add(step(report, where, "round " + (first + r + 1) + name + ": " + sets));
         }
         String falsePart = trace.violation()
                 .map(violation -> ": " + Explanation.falsePart(claim.name(), violation))
                 .orElse("");
-        steps.add(step(claim.where(), claim.name() + " is false" + falsePart));
-        VerdictKind.parts(claim.verdict()).forEach(part -> steps.add(step(part.where(), Explanation.part(part))));
+        steps.add(step(report, claim.where(), claim.name() + " is false" + falsePart));
+        VerdictKind.parts(claim.verdict())
+                .forEach(part -> steps.add(step(report, part.where(), Explanation.part(part))));
         ObjectNode threadFlow =
                 result.putArray("codeFlows").addObject().putArray("threadFlows").addObject();
         threadFlow.set("locations", JsonTrees.array(steps, step -> step));
     }
 
-    private ObjectNode step(Place where, String message) {
+    private ObjectNode step(Report report, Place where, String message) {
         ObjectNode step = JsonTrees.object();
-        step.set("location", location(where, message));
+        step.set("location", location(report, where, message));
         return step;
     }
 

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.verifier.Place;
+import dev.earshot.verifier.Report;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,37 +11,61 @@ import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Locates source files, which class files name without their folders. */
 final class Sources {
     /** Folders of build results, which hold copies of sources. */
     private static final Set<String> SKIPPED = Set.of("target", "build", "out", "node_modules");
 
-    /** Paths below the root, with slashes, by the file's name, shortest first. */
+    private static final Pattern PACKAGE = Pattern.compile("^\\s*package\\s+([^\\s;]+)\\s*;", Pattern.MULTILINE);
+
+    private final Path root;
+    /** Paths below the root, with slashes, by the file's name, the likeliest first. */
     private final Map<String, List<String>> byName;
 
-    private Sources(Map<String, List<String>> byName) {
+    private final Map<String, String> packages = new ConcurrentHashMap<>();
+
+    private Sources(Path root, Map<String, List<String>> byName) {
+        this.root = root;
         this.byName = byName;
     }
 
     /** No source is known. */
     static Sources none() {
-        return new Sources(Map.of());
+        return new Sources(Path.of(""), Map.of());
     }
 
     /** All files below the folder, except in hidden folders and build results. */
     static Sources in(Path root) {
+        return in(root, List.of());
+    }
+
+    /**
+     * The same.
+     *
+     * @param near of two files that fit, the one nearer to the first of these places wins, then to the second
+     */
+    static Sources in(Path root, List<Path> near) {
         Map<String, List<String>> found = new HashMap<>();
         try {
             Files.walkFileTree(root, new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
                     String name = String.valueOf(folder.getFileName());
-                    boolean skipped = !folder.equals(root) && (name.startsWith(".") || SKIPPED.contains(name));
+                    boolean skipped = !folder.equals(root)
+                            && (name.startsWith(".")
+                                    || SKIPPED.contains(name) && !isOfSources(root.relativize(folder)));
                     return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
                 }
 
@@ -63,10 +88,28 @@ final class Sources {
         } catch (IOException e) {
             throw new UncheckedIOException("the folder of sources " + root + " cannot be read", e);
         }
-        found.values()
-                .forEach(paths -> paths.sort(java.util.Comparator.comparing(String::length)
-                        .thenComparing(java.util.Comparator.naturalOrder())));
-        return new Sources(found);
+        Comparator<String> order = (one, other) -> 0;
+        for (Path place : near) {
+            order = order.thenComparingInt(path -> -sharedNames(root.resolve(path), place));
+        }
+        Comparator<String> likeliest = order.thenComparingInt(String::length).thenComparing(Comparator.naturalOrder());
+        found.values().forEach(paths -> paths.sort(likeliest));
+        return new Sources(root, found);
+    }
+
+    /** Whether the folder is below one called {@code src}, where {@code build} is the name of a package. */
+    private static boolean isOfSources(Path folder) {
+        return IntStream.range(0, folder.getNameCount())
+                .anyMatch(i -> folder.getName(i).toString().equals("src"));
+    }
+
+    private static int sharedNames(Path one, Path other) {
+        Path file = one.toAbsolutePath().normalize();
+        Path shared = other.toAbsolutePath().normalize();
+        while (shared != null && !file.startsWith(shared)) {
+            shared = shared.getParent();
+        }
+        return shared == null ? 0 : shared.getNameCount();
     }
 
     /**
@@ -74,17 +117,62 @@ final class Sources {
      * {@code org/example/Vote.java}.
      */
     String path(Place place) {
-        String name = place.className();
-        String folder = name.substring(0, name.lastIndexOf('.') + 1).replace('.', '/');
         if (place.file().isEmpty()) {
-            int nested = name.indexOf('$', folder.length() + 1);
-            return name.substring(0, nested < 0 ? name.length() : nested).replace('.', '/') + ".class";
+            return folder(place) + outermost(place.className()) + ".class";
         }
-        String wanted = folder + place.file();
-        return byName.getOrDefault(place.file(), List.of()).stream()
-                .filter(path -> path.equals(wanted) || path.endsWith("/" + wanted))
+        return find(place).orElse(folder(place) + place.file());
+    }
+
+    /**
+     * The place if its file was found. Otherwise the file of the protocol, if that was found: a viewer can show nothing
+     * in the sources of a library.
+     */
+    Place shown(Place place, Report report) {
+        Place own = new Place(report.className(), outermost(report.className()) + ".java", 0);
+        return Stream.concat(
+                        Stream.of(place, own),
+                        Stream.concat(
+                                report.claims().stream().map(Report.ClaimReport::where),
+                                report.rounds().stream().map(Report.RoundReport::where)))
+                .filter(each -> find(each).isPresent())
                 .findFirst()
-                .orElse(wanted);
+                .orElse(place);
+    }
+
+    /** A file of that name that declares the package, or declares none and is in the package's folder. */
+    private Optional<String> find(Place place) {
+        String folder = folder(place);
+        return byName.getOrDefault(place.file(), List.of()).stream()
+                .filter(path -> {
+                    String declared = packages.computeIfAbsent(path, this::declaredPackage);
+                    return declared.isEmpty()
+                            ? ("/" + path).endsWith("/" + folder + place.file())
+                            : folder.equals(declared.replace('.', '/') + "/");
+                })
+                .findFirst();
+    }
+
+    private String declaredPackage(String path) {
+        try {
+            Matcher declaration =
+                    PACKAGE.matcher(new String(Files.readAllBytes(root.resolve(path)), StandardCharsets.UTF_8));
+            return declaration.find() ? declaration.group(1) : "";
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    private static String folder(Place place) {
+        return place.className()
+                .substring(0, place.className().lastIndexOf('.') + 1)
+                .replace('.', '/');
+    }
+
+    /** The simple name of the top-level class. */
+    private static String outermost(String className) {
+        String simple = className.substring(className.lastIndexOf('.') + 1);
+        int nested = simple.indexOf('$', 1);
+        return nested < 0 ? simple : simple.substring(0, nested);
     }
 
     /** The same as a relative URI: what is no unreserved character or slash is escaped. */

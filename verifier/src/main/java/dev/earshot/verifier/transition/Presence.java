@@ -152,7 +152,10 @@ public final class Presence {
             for (RoundRelation round : system.rounds()) {
                 everywhere.add(new StatedClaim.At(round.index(), formula, List.of()));
             }
-            CodePlace where = new CodePlace(system.rounds().get(0).where().file(), 0);
+            CodePlace where = new CodePlace(
+                    system.rounds().get(0).where().file(),
+                    0,
+                    system.rounds().get(0).where().packageName());
             invariants.add(new StatedClaim(StatedClaim.Kind.INVARIANT, fact.name(), where, everywhere));
         }
         return new TransitionSystem(

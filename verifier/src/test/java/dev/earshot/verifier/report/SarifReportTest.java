@@ -34,6 +34,28 @@ class SarifReportTest {
     }
 
     @Test
+    void the_category_is_left_to_the_upload_and_every_rule_has_help() {
+        JsonNode run =
+                tree(Samples.failing(), Samples.refused(), Samples.claimless()).at("/runs/0");
+
+        assertThat(run.has("automationDetails")).isFalse();
+        assertThat(run.at("/tool/driver/rules"))
+                .hasSize(6)
+                .extracting(rule -> rule.at("/help/text").asText())
+                .doesNotHaveDuplicates()
+                .doesNotContain("");
+    }
+
+    @Test
+    void no_message_has_a_single_brace() {
+        assertThat(tree(Samples.holding(), Samples.failing(), Samples.refused(), Samples.nasty())
+                        .findValuesAsText("text"))
+                .anyMatch(text -> text.contains("{{"))
+                .allSatisfy(text ->
+                        assertThat(text.replace("{{", "").replace("}}", "")).doesNotContain("{", "}"));
+    }
+
+    @Test
     void what_holds_is_no_result() {
         assertThat(tree(Samples.holding()).at("/runs/0/results")).isEmpty();
     }
@@ -67,7 +89,7 @@ class SarifReportTest {
         JsonNode steps = result.at("/codeFlows/0/threadFlows/0/locations");
         assertThat(steps).hasSize(3);
         assertThat(steps.at("/0/location/message/text").asText())
-                .isEqualTo("round 1 (Vote): p0 hears {0,2}, p1 hears {0,1}, p2 hears {}");
+                .isEqualTo("round 1 (Vote): p0 hears {{0,2}}, p1 hears {{0,1}}, p2 hears {{}}");
         assertThat(steps.at("/2/location/message/text").asText()).startsWith("agreement is false: false of p0 (");
     }
 

@@ -52,6 +52,22 @@ class SourcesTest {
     }
 
     @Test
+    void a_file_is_known_by_the_package_that_it_declares() throws IOException {
+        Files.writeString(root.resolve("Vote.java"), "// a vote\npackage org.example;\n");
+        file("unnamed/Vote.java");
+
+        assertThat(path("org.example.Vote", "Vote.java")).isEqualTo("Vote.java");
+        assertThat(path("Vote", "Vote.java")).isEqualTo("unnamed/Vote.java");
+    }
+
+    @Test
+    void a_package_may_be_called_like_a_folder_of_build_results() throws IOException {
+        file("src/org/build/Vote.java");
+
+        assertThat(path("org.build.Vote", "Vote.java")).isEqualTo("src/org/build/Vote.java");
+    }
+
+    @Test
     void the_shortest_of_several_is_taken() throws IOException {
         file("old/copy/of/org/example/Vote.java");
         file("src/org/example/Vote.java");

@@ -45,7 +45,7 @@ public final class ClassFiles {
         public CodePlace at(int line) {
             String file = file().sourceFile;
             if (line > 0 && file != null) {
-                return new CodePlace(file, line);
+                return new CodePlace(file, line, owner.getPackageName());
             }
             return new CodePlace(owner.getSimpleName() + ".class (no line numbers: compile with -g)", 0);
         }
