@@ -9,6 +9,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.session.RecordInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Certificate;
@@ -145,7 +146,8 @@ public final class Verifier {
     private <P extends RoundProcess<?, ?>> Report judged(
             Protocol<P> protocol, Reading reading, Set<String> claims, Workers workers, long start) {
         TransitionSystem whole = reading.system().orElseThrow();
-        TransitionSystem system = claims.isEmpty() ? whole : whole.withClaims(claims);
+        TransitionSystem asked = claims.isEmpty() ? whole : whole.withClaims(claims);
+        TransitionSystem system = RecordInvariants.added(asked, reader.guesses(protocol, asked), prover);
         TransitionSystem read = reading.read().orElseThrow();
         Future<Compared> comparing = workers.start(() -> compared(protocol, reading));
         Judgement<P> judgement = new Judgement<>(

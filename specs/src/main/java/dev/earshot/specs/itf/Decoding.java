@@ -5,10 +5,7 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.RecordClass;
-import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
-import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,10 +21,6 @@ final class Decoding {
     Decoding(Expect expect, int n) {
         this.expect = expect;
         this.n = n;
-    }
-
-    Object value(Json json, Type declared, Map<TypeVariable<?>, Type> bindings) {
-        return value(json, Scope.resolve(declared, bindings));
     }
 
     /** The value of the type that the expression denotes. */

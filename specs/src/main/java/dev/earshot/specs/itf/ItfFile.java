@@ -5,15 +5,13 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.lockstep.Inputs;
-import dev.earshot.specs.lockstep.MessageTypes;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.specs.lockstep.TypeArguments;
+import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.ValueType;
 import java.io.IOException;
-import java.lang.reflect.Type;
-import java.lang.reflect.TypeVariable;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -221,7 +219,7 @@ public final class ItfFile {
         List<Object> values = new ArrayList<>();
         for (Json input : inputs) {
             try {
-                Object value = input(input, algorithm.inputs());
+                Object value = input(input, algorithm);
                 algorithm.inputs().requireNoNull(value);
                 values.add(value);
             } catch (IllegalArgumentException e) {
@@ -235,10 +233,12 @@ public final class ItfFile {
         return new Recording(schedule, violation, recordedFields(), recordedStates());
     }
 
-    private Object input(Json json, Inputs inputs) {
+    private Object input(Json json, Protocol<?> algorithm) {
+        Inputs inputs = algorithm.inputs();
         return inputs.isReadable()
                 ? inputs.parse(expect.inputText(json))
-                : new Decoding(expect, n()).value(json, inputs.declared(), Map.of());
+                : new Decoding(expect, n())
+                        .value(json, Scope.of(algorithm.type()).input());
     }
 
     /** The heard-of sets of the rounds with the messages that arrived altered, which are of the rounds' types. */
@@ -246,14 +246,16 @@ public final class ItfFile {
         if (altered.isEmpty()) {
             return rounds;
         }
-        MessageTypes types = new MessageTypes(algorithm);
+        Scope scope = Scope.of(algorithm.type());
         Decoding decoding = new Decoding(expect, n());
         List<HeardOfSets> sets = new ArrayList<>(rounds);
         for (Json json : altered) {
             Json.Record one = expect.object(json, "an altered message");
             int round = expect.integer(expect.member(one, "round"), "a round", first, first + rounds.size() - 1);
             int kind = round % algorithm.rounds().size();
-            Object message = decoding.value(expect.member(one, "message"), types.of(kind), types.bindings(kind));
+            Object message = decoding.value(
+                    expect.member(one, "message"),
+                    scope.message(algorithm.rounds().get(kind)));
             HeardOfSets before = sets.get(round - first);
             List<HeardOfSets.Altered> messages = new ArrayList<>(before.altered());
             try {
@@ -295,18 +297,18 @@ public final class ItfFile {
     /** The values of state fields, by process and field. */
     private List<List<Object>> processes(Json.Record state, Protocol<?> algorithm) {
         Decoding decoding = new Decoding(expect, n());
-        Map<TypeVariable<?>, Type> bindings = TypeArguments.of(algorithm.type());
+        Scope scope = Scope.of(algorithm.type());
         List<String> names = ItfWriter.variables(algorithm.fields().names());
         List<List<Object>> processes = new ArrayList<>();
         for (int p = 0; p < n(); p++) {
             processes.add(new ArrayList<>());
         }
         for (int field = 0; field < algorithm.fields().fields().size(); field++) {
-            Type type = algorithm.fields().fields().get(field).getGenericType();
+            ValueType type = scope.field(algorithm.fields().fields().get(field));
             Json json = expect.member(state, names.get(ItfWriter.RESERVED.size() + field));
             Map<Pid, Json> values = expect.map(json, n());
             expect.allOf(json, values, n());
-            values.forEach((pid, value) -> processes.get(pid.index()).add(decoding.value(value, type, bindings)));
+            values.forEach((pid, value) -> processes.get(pid.index()).add(decoding.value(value, type)));
         }
         return processes;
     }

@@ -23,7 +23,6 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -230,7 +229,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         int modifiers = field.getModifiers();
         return !Modifier.isFinal(modifiers)
                 || !Modifier.isStatic(modifiers)
-                        && (StateFields.obstacle(field.getGenericType(), new HashSet<>()) != null
+                        && (StateFields.obstacle(field.getGenericType()) != null
                                 || Content.changeable(Snapshot.read(field, round)) != null);
     }
 

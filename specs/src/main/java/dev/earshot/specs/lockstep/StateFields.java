@@ -13,7 +13,6 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -111,10 +110,6 @@ public final class StateFields<P> {
                 throw shareable(slot.field(), "a value of " + found.getClass().getTypeName());
             }
         }
-    }
-
-    static String obstacle(Type type, Set<Type> seen) {
-        return obstacle(type);
     }
 
     /** The name of the type that is not immutable, or null. */

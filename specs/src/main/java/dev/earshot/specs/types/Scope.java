@@ -35,17 +35,6 @@ public final class Scope {
         return new Scope(process, own);
     }
 
-    /** A type whose variables stand for the given types, in which variables may occur again. */
-    public static ValueType resolve(
-            java.lang.reflect.Type type, Map<TypeVariable<?>, java.lang.reflect.Type> arguments) {
-        Map<TypeVariable<?>, ValueType> bindings = new HashMap<>();
-        for (int i = 0; i < arguments.size(); i++) {
-            Map<TypeVariable<?>, ValueType> known = Map.copyOf(bindings);
-            arguments.forEach((variable, argument) -> bindings.put(variable, ValueType.of(argument, known)));
-        }
-        return ValueType.of(type, bindings);
-    }
-
     /** The type of a field of the process. */
     public ValueType field(Field field) {
         return ValueType.of(field.getGenericType(), bindings);

@@ -12,12 +12,10 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.lang.reflect.Field;
-import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -96,10 +94,6 @@ final class Layouts {
         } catch (Unreadable problem) {
             throw new Unreadable("the input: " + problem.getMessage());
         }
-    }
-
-    Layout ofMessages(Type type, Map<TypeVariable<?>, Type> bindings) {
-        return whole(unused("said"), Scope.resolve(type, bindings), true, Owner.MESSAGE);
     }
 
     /** What may arrive in place of the messages of a round: neither null nor something that holds null. */

@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Parameter;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.lockstep.MessageTypes;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Convert;
@@ -42,7 +41,7 @@ public final class Model {
     private final Layouts layouts;
     private final Ranges ranges;
     private final int roundsPerPhase;
-    private final MessageTypes messages;
+    private final List<Class<?>> rounds;
     private final boolean altered;
     /** The process that is being read, for objects that lead to the sample. */
     private Val self;
@@ -53,7 +52,7 @@ public final class Model {
     public Model(Protocol<?> protocol, RoundProcess<?, ?> sample, boolean isLate) {
         this.sample = sample;
         this.roundsPerPhase = protocol.rounds().size();
-        this.messages = new MessageTypes(protocol);
+        this.rounds = List.copyOf(protocol.rounds());
         this.altered = protocol.isAltered();
         this.layouts = new Layouts(sample.getClass(), isLate);
         for (Field field : protocol.fields().fields()) {
@@ -152,7 +151,7 @@ public final class Model {
      * @param kind the place of the round in the phase
      */
     public Layout arriving(int kind) {
-        Layout layout = layouts.ofMessages(messages.of(kind), messages.bindings(kind));
+        Layout layout = layouts.ofMessages(rounds.get(kind));
         ranges.tell(layout);
         return layout;
     }
