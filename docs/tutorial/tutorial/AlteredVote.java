@@ -18,14 +18,14 @@ import java.util.List;
  * <p>Source: M. Biely, J. Widder, B. Charron-Bost, A. Gaillard, M. Hutle, A. Schiper, "Tolerating corrupted
  * communication", PODC 2007, with T = E = 2(n + 2 alpha)/3.
  */
-public final class AlteredVote extends DecidingProcess<Integer, Integer> {
+public final class AlteredVote<V extends Comparable<V>> extends DecidingProcess<V, V> {
     @Parameter("so many of the messages that a process receives in a round may be altered")
     final int altered;
 
     @Parameter("so many the thresholds tolerate")
     final int tolerated;
 
-    Integer x;
+    V x;
 
     AlteredVote(int altered, int tolerated) {
         this.altered = altered;
@@ -33,7 +33,7 @@ public final class AlteredVote extends DecidingProcess<Integer, Integer> {
     }
 
     @Override
-    protected void init(Integer input) {
+    protected void init(V input) {
         x = input;
     }
 
@@ -43,14 +43,14 @@ public final class AlteredVote extends DecidingProcess<Integer, Integer> {
     }
 
     // region round
-    final class Vote extends Round<Integer> {
+    final class Vote extends Round<V> {
         @Override
-        public void send(Outbox<Integer> out) {
+        public void send(Outbox<V> out) {
             out.broadcast(x);
         }
 
         @Override
-        public void update(Mailbox<Integer> in) {
+        public void update(Mailbox<V> in) {
             if (3 * in.size() <= 2 * (n() + 2 * tolerated)) {
                 return;
             }
@@ -62,9 +62,9 @@ public final class AlteredVote extends DecidingProcess<Integer, Integer> {
     }
     // endregion
 
-    static final class Claims implements Specification<AlteredVote> {
+    static final class Claims<V extends Comparable<V>> implements Specification<AlteredVote<V>> {
         @Override
-        public void specify(Spec<AlteredVote> spec) {
+        public void specify(Spec<AlteredVote<V>> spec) {
             // region assume
             spec.assume(ValueFaults.atMostAltered(p -> p.altered));
             // endregion

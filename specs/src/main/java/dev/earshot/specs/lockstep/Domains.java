@@ -39,8 +39,9 @@ public final class Domains {
      * What messages of a round can say.
      *
      * @param values different ones
-     * @param complete whether there are no others that can be made of the inputs; there are where messages hold whole
-     *     numbers that are no inputs, of which only those up to {@link #LARGEST_ALTERED} are taken
+     * @param complete whether there are no others, if a type variable has only the inputs as values; there are others
+     *     where messages hold numbers or strings, of which only the inputs or those up to {@link #LARGEST_ALTERED} are
+     *     taken
      * @param leaves how messages are altered that hold a {@link PidMap} or others of their own type, or are too many
      *     to list for another reason; there are no values then
      */
@@ -143,10 +144,7 @@ public final class Domains {
         } catch (Branching e) {
             return new OfMessages(List.of(), false, Optional.of(small.leaves(Place.of(type))));
         }
-        // a message that is itself a number of the input type counts as an input; a number inside a message does not
-        boolean isInput =
-                type.equals(input) && type.kind() != Kind.VARIABLE && Number.class.isAssignableFrom(type.raw());
-        return new OfMessages(List.copyOf(values.values()), small.complete || isInput, Optional.empty());
+        return new OfMessages(List.copyOf(values.values()), small.complete, Optional.empty());
     }
 
     /**
@@ -262,8 +260,8 @@ public final class Domains {
         if (holdsInputs
                 && place.type().equals(input)
                 && place.type().arguments().isEmpty()) {
-            // a number in a message need not be an input, whatever its type is called
-            complete &= !Number.class.isAssignableFrom(input.raw());
+            // a number or a string in a message need not be an input, whatever its type is called
+            complete = false;
             return inputs;
         }
         if (kind == Kind.PID) {

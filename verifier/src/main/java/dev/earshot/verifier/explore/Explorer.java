@@ -124,7 +124,7 @@ public final class Explorer {
     private static <P extends RoundProcess<?, ?>> Setup<P> withEveryLie(Setup<P> setup) {
         if (!triesEveryLie(setup.protocol(), setup.options())) {
             throw new IllegalArgumentException("messages of " + setup.protocol().name() + " hold "
-                    + (setup.altersLeaves() ? "maps or trees" : "numbers or objects that are no inputs")
+                    + (setup.altersLeaves() ? "maps or trees" : "numbers or other objects")
                     + ", of which not every altered one can be tried; explore its runs, or sample them");
         }
         return setup;
@@ -250,7 +250,7 @@ public final class Explorer {
         }
         if (done.plan().setup().altersNumbers()) {
             limits.add(
-                    "no counterexample, but messages hold numbers or objects that are no inputs, and only a few lies about them were tried, which says nothing of others");
+                    "no counterexample, but messages hold numbers or other objects, and only a few lies about them were tried, which says nothing of others");
         }
         int stuck = done.search().findings().stuckDepth();
         if (stuck != Findings.NEVER) {

@@ -63,7 +63,9 @@ public final class Notes {
         if (done.plan().setup().protocol().isAltered()) {
             notes.add("a message may be altered into any other that can be made of the values tried"
                     + (done.plan().setup().altersLeaves() ? "; a map or a tree keeps its shape" : "")
-                    + (done.plan().setup().altersNumbers() ? "; numbers become 0 to " + Domains.LARGEST_ALTERED : ""));
+                    + (done.plan().setup().altersNumbers()
+                            ? "; numbers become 0 to " + Domains.LARGEST_ALTERED + ", or inputs of their type"
+                            : ""));
         }
         if (done.plan().clocks() != null) {
             List<String> names = done.plan().setup().protocol().fields().names();

@@ -119,10 +119,10 @@ class AlteredTest {
                         new Exploration.NotRefuted(
                                 found.summary(),
                                 List.of(
-                                        "no counterexample, but messages hold numbers or objects that are no inputs, and only a few lies about them were tried, which says nothing of others")));
+                                        "no counterexample, but messages hold numbers or other objects, and only a few lies about them were tried, which says nothing of others")));
         assertThatThrownBy(() -> Explorer.induct(voting(0), ExplorationOptions.of(2)))
                 .hasMessage(
-                        "messages of ToyLastVoting hold numbers or objects that are no inputs, of which not every altered one can be tried; explore its runs, or sample them");
+                        "messages of ToyLastVoting hold numbers or other objects, of which not every altered one can be tried; explore its runs, or sample them");
     }
 
     private static Protocol<ToyLastVoting<Integer>> voting(int altered) {
@@ -133,7 +133,7 @@ class AlteredTest {
     }
 
     @Test
-    void what_is_sent_and_cannot_be_made_of_the_inputs_leaves_no_end_of_messages() {
+    void a_number_of_the_type_of_inputs_has_more_lies_than_the_inputs() {
         Protocol<ToyMisled> counting = ToyMisled.protocol();
         Lockstep<ToyMisled> run = Lockstep.start(counting, List.of(0, 1));
         run.step(HeardOfSets.complete(2).altering(List.of(new HeardOfSets.Altered(Pid.of(0), Pid.of(0), 2))));
@@ -141,11 +141,10 @@ class AlteredTest {
 
         Exploration found = Explorer.explore(counting, ExplorationOptions.of(2));
 
-        assertThat(found).isInstanceOf(Exploration.Exhausted.class);
-        assertThat(((Exploration.Exhausted) found).why())
-                .isEqualTo(
-                        "messages of ToyMisled.Count may be altered into more than can be made of the inputs, as 2 is"
-                                + " sent and cannot; sample such algorithms");
+        assertThat(found).isInstanceOf(Exploration.NotRefuted.class);
+        assertThat(Explorer.triesEveryLie(counting, ExplorationOptions.of(2))).isFalse();
+        assertThat(Explorer.explore(counting, ExplorationOptions.of(2).withValues(3)))
+                .isInstanceOf(Exploration.Refuted.class);
     }
 
     @Test

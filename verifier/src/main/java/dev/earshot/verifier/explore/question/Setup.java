@@ -124,10 +124,7 @@ public record Setup<P extends RoundProcess<?, ?>>(
         return alters(messages -> messages.leaves().isPresent());
     }
 
-    /**
-     * Whether some messages that may be altered hold numbers or objects that are no inputs: of these only a few are
-     * tried.
-     */
+    /** Whether some messages that may be altered hold numbers or other objects: of these only a few are tried. */
     public boolean altersNumbers() {
         return alters(messages -> !messages.complete() && messages.leaves().isEmpty());
     }
