@@ -45,6 +45,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         void sent(long instance, int round, int from, int to, long at, long due);
     }
 
+    private final Protocol<P> protocol;
     private final int n;
     private final Faults faults;
     private final List<MemberMachine<P>> members = new ArrayList<>();
@@ -88,6 +89,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             long coins,
             UnaryOperator<Transport> through) {
         ProcessContext.check(protocol, n, policy);
+        this.protocol = protocol;
         this.n = n;
         this.faults = faults;
         this.agenda = new Agenda(n);
@@ -148,6 +150,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             throw new IllegalArgumentException("instance " + number + " after instance " + lastNumber + ", with "
                     + inputs.size() + " inputs for a group of " + n);
         }
+        protocol.requireOrdered(inputs);
         lastNumber = number;
         for (int p = 0; p < n; p++) {
             members.get(p).start(number, inputs.get(p), instance, now);

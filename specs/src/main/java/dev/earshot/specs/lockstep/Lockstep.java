@@ -50,6 +50,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
 
     private Lockstep(Protocol<P> protocol, List<?> inputs, Coordinators coordinators, Coins coins) {
         this(protocol, atLeastOne(protocol, inputs).size(), 0, PidSet.all(inputs.size()), coordinators, coins);
+        protocol.requireOrdered(inputs);
         for (int p = 0; p < inputs.size(); p++) {
             init(p, inputs.get(p));
             copy(hosts.get(p), earlier.get(p));
@@ -98,7 +99,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     /**
      * Starts n processes, n being the number of inputs.
      *
-     * @throws IllegalArgumentException if there is no input
+     * @throws IllegalArgumentException if there is no input, or the values are not {@linkplain Protocol#requireOrdered ordered}
      * @throws ProtocolException if {@code init} threw, or a state holds something that could be changed from elsewhere
      */
     public static <P extends RoundProcess<?, ?>> Lockstep<P> start(

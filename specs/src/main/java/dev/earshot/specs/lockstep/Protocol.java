@@ -17,6 +17,7 @@ import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.loading.Specifications;
+import dev.earshot.specs.types.ValueOrder;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -50,6 +51,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final List<Class<?>> rounds;
     private final Map<String, Integer> parameters;
     private final Inputs inputs;
+    private final ValueOrder order;
     private final Spec<P> spec;
     private final boolean altered;
     private final Map<String, Object> remembering = new LinkedHashMap<>();
@@ -68,6 +70,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         this.rounds = roundsOf(sample);
         this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);
+        this.order = new ValueOrder(type);
         this.spec = new Spec<>(rounds);
         Optional<Specification<? super P>> chosen =
                 specification.or(() -> Specifications.of(type).map(Protocol::<P>specification));
@@ -399,8 +402,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     /**
      * Refuses inputs of p0, p1, … that the claims do not cover.
      *
-     * @throws IllegalArgumentException if one is or holds null, or names a process outside the group, or the resulting initial
-     *     state violates a {@code given} condition
+     * @throws IllegalArgumentException if one is or holds null, or names a process outside the group, if their values are
+     *     not {@linkplain #requireOrdered ordered}, or the resulting initial state violates a {@code given} condition
      */
     public void requireGiven(List<?> inputs) {
         for (int p = 0; p < inputs.size(); p++) {
@@ -412,6 +415,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             }
             this.inputs.requireNoNull(inputs.get(p));
         }
+        requireOrdered(inputs);
         givenBrokenBy(inputs).ifPresent(broken -> {
             throw new IllegalArgumentException("the inputs "
                     + inputs.stream().map(StateFields::show).collect(Collectors.joining(",")) + " of " + name()
@@ -449,6 +453,16 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private Optional<String> givenBrokenBy(List<?> inputs, Coins coins) {
         return brokenGiven(Lockstep.start(this, inputs, Coordinators.rotating(inputs.size()), coins)
                 .now());
+    }
+
+    /**
+     * Refuses inputs whose values, of a comparable type variable, are not totally ordered consistently with
+     * {@code equals}.
+     *
+     * @throws IllegalArgumentException naming two such values
+     */
+    public void requireOrdered(List<?> inputs) {
+        order.require(inputs);
     }
 
     /**
