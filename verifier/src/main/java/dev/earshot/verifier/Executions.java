@@ -193,7 +193,11 @@ final class Executions<P extends RoundProcess<?, ?>> {
         } catch (JavaValues.Rejected | ArithmeticException e) {
             return Optional.empty();
         }
-        return defined(() -> execution.apply(schedule));
+        return defined(() -> loader.load(schedule.parameters())
+                        .brokenConstraint(schedule.n(), schedule.coordination())
+                        .isPresent()
+                ? Optional.empty()
+                : execution.apply(schedule));
     }
 
     /** The search for one run. */

@@ -55,6 +55,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final Spec<P> spec;
     private final boolean altered;
     private final Map<String, Object> remembering = new LinkedHashMap<>();
+    /** The size of the last group that the constraints allowed; each of its members asks again. */
+    private volatile int lastAllowed;
 
     @SuppressWarnings("unchecked")
     private Protocol(Supplier<P> maker, Optional<Specification<? super P>> specification, boolean isFixed) {
@@ -378,16 +380,34 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         return remembering;
     }
 
-    /** The first constraint that the parameters break in a group of n, if any. */
+    /** The first constraint that the parameters break in a group of n whose coordinators take turns, if any. */
     public Optional<String> brokenConstraint(int n) {
-        P process = host(n, Pid.of(0), Coordinators.rotating(n), Coins.none()).process();
+        if (n > 0 && n == lastAllowed) {
+            return Optional.empty();
+        }
+        Optional<String> broken = brokenConstraint(n, Coordinators.rotating(n));
+        if (broken.isEmpty()) {
+            lastAllowed = n;
+        }
+        return broken;
+    }
+
+    /** The first constraint that is false of some process in a group of n with these coordinators, if any. */
+    public Optional<String> brokenConstraint(int n, Coordinators coordinators) {
+        List<Spec.Constraint<P>> constraints = spec.constraints();
         String values = parameters.entrySet().stream()
                 .map(entry -> ", " + entry.getKey() + " = " + entry.getValue())
                 .collect(Collectors.joining());
-        return spec.constraints().stream()
-                .filter(constraint -> !constraint.condition().holds(process))
-                .findFirst()
-                .map(constraint -> constraint.name() + " (n = " + n + values + ")");
+        // one process is made in any case, which refuses a group that cannot exist
+        for (int p = 0; p == 0 || p < n && !constraints.isEmpty(); p++) {
+            P process = host(n, Pid.of(p), coordinators, Coins.none()).process();
+            for (Spec.Constraint<P> constraint : constraints) {
+                if (!constraint.condition().holds(process)) {
+                    return Optional.of(constraint.name() + " (n = " + n + values + ")");
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /** The first condition on initial states that is false of this one, if any. */
@@ -424,6 +444,16 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     }
 
     /**
+     * Refuses inputs whose values, of a comparable type variable, are not totally ordered consistently with
+     * {@code equals}.
+     *
+     * @throws IllegalArgumentException naming two such values
+     */
+    public void requireOrdered(List<?> inputs) {
+        order.require(inputs);
+    }
+
+    /**
      * A condition on initial states that these inputs break, unless some coins of {@code init} are found with which
      * they break none. Whoever watches a run checks its own coins.
      */
@@ -453,16 +483,6 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private Optional<String> givenBrokenBy(List<?> inputs, Coins coins) {
         return brokenGiven(Lockstep.start(this, inputs, Coordinators.rotating(inputs.size()), coins)
                 .now());
-    }
-
-    /**
-     * Refuses inputs whose values, of a comparable type variable, are not totally ordered consistently with
-     * {@code equals}.
-     *
-     * @throws IllegalArgumentException naming two such values
-     */
-    public void requireOrdered(List<?> inputs) {
-        order.require(inputs);
     }
 
     /**

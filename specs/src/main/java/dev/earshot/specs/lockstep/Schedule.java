@@ -86,13 +86,17 @@ public record Schedule(
     }
 
     /**
-     * The {@code given} condition that the initial state violates, or the first round that breaks one of these assumptions,
-     * counted from 1.
+     * The constraint or the {@code given} condition that the run violates, or the first round that breaks one of these
+     * assumptions, counted from 1. A round in which {@code send} throws breaks none, as nothing is heard in it.
      *
      * @throws StepException if the code of a round before the last throws
      */
     public <P extends RoundProcess<?, ?>> Optional<String> brokenAssumption(
             Protocol<P> of, List<Assumption<P>> assumptions) {
+        Optional<String> constraint = of.brokenConstraint(n(), coordination());
+        if (constraint.isPresent()) {
+            return Optional.of("the run breaks the constraint " + constraint.get());
+        }
         Lockstep<P> run = start(of);
         Optional<String> given = start.isPresent() ? Optional.empty() : of.brokenGiven(run.now());
         if (given.isPresent()) {
@@ -102,7 +106,9 @@ public record Schedule(
             run.now().hearing(rounds.get(r));
             for (Assumption<P> assumption : assumptions) {
                 if (!Evaluation.holds(assumption.name(), assumption.where(), r, () -> assumption.allows(run.now()))) {
-                    return Optional.of("round " + (r + 1) + " breaks the assumption \"" + assumption.name() + "\"");
+                    return sendThrows(run)
+                            ? Optional.empty()
+                            : Optional.of("round " + (r + 1) + " breaks the assumption \"" + assumption.name() + "\"");
                 }
             }
             if (r + 1 < rounds.size()) {
@@ -110,5 +116,14 @@ public record Schedule(
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean sendThrows(Lockstep<?> run) {
+        try {
+            run.send();
+            return false;
+        } catch (StepException e) {
+            return true;
+        }
     }
 }

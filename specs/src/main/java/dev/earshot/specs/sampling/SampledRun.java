@@ -2,6 +2,7 @@ package dev.earshot.specs.sampling;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.ClaimWatch;
@@ -57,6 +58,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
         this.random = random;
         RecordedCoins tossed;
         Lockstep<P> started;
+        Coordinators drawn;
         int tries = 0;
         do {
             if (tries++ == Protocol.TRIES) {
@@ -69,8 +71,10 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
             }
             tossed = RecordedCoins.seeded(random.nextLong());
             boolean inTurn = random.nextBoolean();
-            started = Lockstep.start(protocol, inputs, number -> coordinator(number, inTurn), tossed);
-        } while (protocol.brokenGiven(started.now()).isPresent());
+            drawn = number -> coordinator(number, inTurn);
+            started = Lockstep.start(protocol, inputs, drawn, tossed);
+        } while (protocol.brokenConstraint(n, drawn).isPresent()
+                || protocol.brokenGiven(started.now()).isPresent());
         this.coins = tossed;
         this.run = started;
         this.violation = violation();

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore.question;
 
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
@@ -9,6 +10,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,7 +39,9 @@ public record Setup<P extends RoundProcess<?, ?>>(
         });
         return new Setup<>(
                 protocol,
-                options,
+                constrainsCoordinators(protocol, options.n())
+                        ? options.withCoordination(ExplorationOptions.Coordination.TAKING_TURNS)
+                        : options,
                 protocol.inputs().domain(options.values(), options.n()),
                 all.stream().filter(claim -> isAsked(options, claim.name())).toList(),
                 terminations.stream()
@@ -46,6 +50,17 @@ public record Setup<P extends RoundProcess<?, ?>>(
                 assumed.stream()
                         .filter(assumption -> !options.dropped().contains(assumption.name()))
                         .toList());
+    }
+
+    /** Whether a constraint asks for coordinators. It is then known to hold only where they take turns. */
+    private static boolean constrainsCoordinators(Protocol<?> protocol, int n) {
+        AtomicBoolean asked = new AtomicBoolean();
+        Coordinators turns = Coordinators.rotating(n);
+        protocol.brokenConstraint(n, number -> {
+            asked.set(true);
+            return turns.of(number);
+        });
+        return asked.get();
     }
 
     /** The same without claims but the goals of good phases. */
