@@ -105,7 +105,7 @@ public final class Spec<P> {
 
     /**
      * A condition that the runtime waits for before a process closes a round, whatever the timeout. It must imply the
-     * assumptions.
+     * assumptions, given those that only limit what is altered.
      */
     public void enforce(String name, LocalClaim<P> claim) {
         if (enforced != null) {
@@ -282,8 +282,7 @@ public final class Spec<P> {
 
     /** The synchrony class of the algorithm, derived from the assumptions. */
     public Synchrony synchrony() {
-        if (assumptions.stream()
-                .allMatch(it -> it.named().filter(RoundPredicate::toleratesLoss).isPresent())) {
+        if (assumptions.stream().allMatch(Assumption::toleratesLoss)) {
             return Synchrony.SAFE_ALWAYS;
         }
         return enforced == null ? Synchrony.SYNCHRONOUS : Synchrony.WAITING;
@@ -353,6 +352,11 @@ public final class Spec<P> {
         /** Whether it applies to this round, counted from 0 through all phases. */
         public boolean appliesIn(int round) {
             return rounds.get(round % rounds.size());
+        }
+
+        /** Whether it only limits what is altered, so that no timeout can break it and no waiting can keep it. */
+        public boolean toleratesLoss() {
+            return named.filter(RoundPredicate::toleratesLoss).isPresent();
         }
 
         /** Whether it allows the round that starts in this state. */

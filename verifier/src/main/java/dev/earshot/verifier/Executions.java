@@ -142,7 +142,9 @@ final class Executions<P extends RoundProcess<?, ?>> {
      * @param smallest the number of processes to begin with
      */
     Optional<Trace> findUndefined(int smallest) {
-        return new Hunt(runs::undefined, this::dying).from(smallest);
+        return new Hunt(runs::undefined, this::dying)
+                .from(smallest)
+                .or(() -> new Hunt(runs::undefinedBeforeHearing, 1, this::dying).from(smallest));
     }
 
     /** A smallest run after which the state is one from which the good rounds start. */

@@ -36,7 +36,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Reads the claims of a specification. */
@@ -214,7 +216,11 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                     each.where(),
                     everyRound(),
                     round -> List.of(new Val.Process(p, view(Tense.NOW, round, false)), Val.integer(heard)));
-            return new Enforced(each.name(), claim.where(), p, heard, claim.at());
+            Set<String> unenforceable = spec.assumptions().stream()
+                    .filter(Assumption::toleratesLoss)
+                    .map(Assumption::name)
+                    .collect(Collectors.toSet());
+            return new Enforced(each.name(), claim.where(), p, heard, claim.at(), unenforceable);
         });
     }
 

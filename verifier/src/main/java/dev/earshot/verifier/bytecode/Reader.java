@@ -82,10 +82,6 @@ public final class Reader {
 
     private <P extends RoundProcess<?, ?>> Reading reading(Protocol<P> protocol, boolean isLate) {
         Refusals refusals = new Refusals(new SourceLines(roots));
-        refuseWaitingForAltered(protocol, refusals);
-        if (!refusals.all().isEmpty()) {
-            return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
-        }
         Optional<TransitionSystem> read = Optional.empty();
         List<String> notes = List.of();
         try {
@@ -119,17 +115,5 @@ public final class Reader {
                 .map(
                         round -> "in " + round.name()
                                 + " not all send to all, and only what is sent can be altered; if a forged message could matter there, say silence by a message");
-    }
-
-    /** Whoever waits for messages cannot tell which of them are altered. */
-    private static <P extends RoundProcess<?, ?>> void refuseWaitingForAltered(
-            Protocol<P> protocol, Refusals refusals) {
-        protocol.spec().enforced().filter(it -> protocol.isAltered()).ifPresent(enforced -> {
-            refusals.add(
-                    ClaimReader.place(enforced.where()),
-                    "messages may be altered here, and no process can tell by waiting which ones are, so that \""
-                            + enforced.name() + "\" cannot imply what is assumed; leave enforce out",
-                    "enforce \"" + enforced.name() + "\"");
-        });
     }
 }

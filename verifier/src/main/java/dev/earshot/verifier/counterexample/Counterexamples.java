@@ -6,7 +6,6 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.ClaimWatch;
@@ -215,7 +214,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         List<List<List<Object>>> states = new ArrayList<>(List.of(values(run)));
         Optional<Violation> violation = Optional.empty();
         if (obligation.kind() == Kind.ENFORCED || obligation.kind() == Kind.POSSIBLE) {
-            violation = assumption(protocol, run, schedule.rounds().get(0));
+            violation = assumption(protocol, run, schedule.rounds().get(0), obligation.claim());
         }
         try {
             for (HeardOfSets heard : schedule.rounds()) {
@@ -344,17 +343,13 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private Optional<Violation> assumption(Protocol<P> protocol, Lockstep<P> run, HeardOfSets heard) {
+    private Optional<Violation> assumption(Protocol<P> protocol, Lockstep<P> run, HeardOfSets heard, String name) {
         GlobalState<P> hearing = run.now().hearing(heard);
         ClaimWatch<P> watch = new ClaimWatch<>(protocol);
-        for (Assumption<P> assumption : protocol.spec().assumptions()) {
-            Optional<Violation> violation =
-                    watch.check(assumption.name(), assumption.where(), assumption::allows, hearing);
-            if (violation.isPresent()) {
-                return violation;
-            }
-        }
-        return Optional.empty();
+        return protocol.spec().assumptions().stream()
+                .filter(assumption -> assumption.name().equals(name))
+                .findFirst()
+                .flatMap(assumption -> watch.check(name, assumption.where(), assumption::allows, hearing));
     }
 
     private static List<List<Object>> values(Lockstep<?> run) {

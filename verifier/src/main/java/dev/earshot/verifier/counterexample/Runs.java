@@ -100,7 +100,9 @@ public final class Runs {
         int index = rounds % system.rounds().size();
         return system.enforced()
                 .flatMap(enforced -> assumption.at(index).map(at -> {
-                    Term goal = Terms.implies(enforced.formula(index), at.formula());
+                    List<Term> known = new ArrayList<>(List.of(enforced.formula(index)));
+                    premises.unenforceable(index).forEach(each -> known.add(each.formula()));
+                    Term goal = Terms.implies(Terms.and(known), at.formula());
                     return new Unrolling(initial(), steps(rounds))
                             .claiming(
                                     enforced.name() + " in round " + rounds,
@@ -130,6 +132,25 @@ public final class Runs {
                 ? Optional.empty()
                 : Optional.of(new Unrolling(initial(), steps(rounds, last))
                         .claiming("defined in round " + last, new Labelled("defined", goal), phase(last), last));
+    }
+
+    /**
+     * The sequent whose counterexamples are the runs of this many rounds after which {@code send} or {@code output} is
+     * not defined, whether or not the assumptions allow another round. Empty if these have no such operation.
+     */
+    public Optional<Sequent> undefinedBeforeHearing(int rounds) {
+        RoundRelation next = system.rounds().get(rounds % system.rounds().size());
+        List<Definedness> all =
+                next.defined().stream().filter(next::isBeforeHearing).toList();
+        List<Term> throwing = all.stream()
+                .filter(each -> !each.isInRange())
+                .map(Definedness::closed)
+                .toList();
+        Labelled goal = new Labelled("defined", Terms.implies(inRange(all), Terms.and(throwing)));
+        return throwing.isEmpty() || system.assumptions().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Unrolling(initial(), steps(rounds))
+                        .claiming("defined before round " + rounds, goal, phase(rounds), rounds));
     }
 
     /** The condition that no integer overflows; after an overflow the code has a different value. */

@@ -158,8 +158,9 @@ public final class Obligations {
     }
 
     private void enforced(StatedClaim assumption, int round) {
-        system.enforced().ifPresent(enforced -> {
+        system.enforced().filter(it -> it.implies(assumption)).ifPresent(enforced -> {
             List<Labelled> given = premises.at(round);
+            given.addAll(premises.unenforceable(round));
             given.add(new Labelled(enforced.name(), enforced.formula(round)));
             add(
                     Kind.ENFORCED,
@@ -271,7 +272,12 @@ public final class Obligations {
         for (RoundRelation relation : system.rounds()) {
             for (Definedness each : relation.defined()) {
                 String holder = relation.isOfOutput(each) ? OUTPUT : relation.name();
-                defined(each, holder, relation.index(), premises.receiving(relation.index()));
+                int round = relation.index();
+                defined(
+                        each,
+                        holder,
+                        round,
+                        relation.isBeforeHearing(each) ? premises.sending(round) : premises.receiving(round));
             }
             relation.waiting()
                     .ifPresentOrElse(

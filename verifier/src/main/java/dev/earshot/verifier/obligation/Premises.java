@@ -88,6 +88,31 @@ public final class Premises {
         return premises;
     }
 
+    /** What is true when a round sends. Its assumptions are not: no heard-of sets may exist that satisfy them. */
+    List<Labelled> sending(int round) {
+        List<Labelled> premises = at(round);
+        premises.addAll(arrivals(round));
+        return premises;
+    }
+
+    /**
+     * What is known of a round that the runtime closes, besides the enforced condition: the assumptions that only limit
+     * what is altered, which no waiting can bring about.
+     */
+    public List<Labelled> unenforceable(int round) {
+        List<Labelled> premises = new ArrayList<>();
+        for (StatedClaim assumption : system.assumptions()) {
+            if (system.enforced().filter(it -> it.implies(assumption)).isEmpty()) {
+                assumption.at(round).ifPresent(at -> premises.add(new Labelled(assumption.name(), at.formula())));
+            }
+        }
+        if (relation(round).arrival().isPresent()) {
+            premises.addAll(operators(round));
+            premises.addAll(arrivals(round));
+        }
+        return premises;
+    }
+
     /** What is known of a round besides the state at its start: the assumptions, and what mailbox operations give. */
     public List<Labelled> environment(int round) {
         List<Labelled> premises = new ArrayList<>();

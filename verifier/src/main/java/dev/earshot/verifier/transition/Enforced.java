@@ -8,6 +8,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What the runtime waits for before a process closes a round.
@@ -15,11 +16,24 @@ import java.util.Map;
  * @param process the process, free in the readings
  * @param heard the number of processes it has heard of, free in the readings
  * @param at the condition at each round of the phase, in order
+ * @param unenforceable the names of the assumptions that only limit what is altered; they stay assumptions
  */
-public record Enforced(String name, CodePlace where, Var process, Var heard, List<StatedClaim.At> at) {
-    /** Copies the list. */
+public record Enforced(
+        String name, CodePlace where, Var process, Var heard, List<StatedClaim.At> at, Set<String> unenforceable) {
+    /** Copies the collections. */
     public Enforced {
         at = List.copyOf(at);
+        unenforceable = Set.copyOf(unenforceable);
+    }
+
+    /** A condition that must imply all assumptions. */
+    public Enforced(String name, CodePlace where, Var process, Var heard, List<StatedClaim.At> at) {
+        this(name, where, process, heard, at, Set.of());
+    }
+
+    /** Whether it must imply this assumption. */
+    public boolean implies(StatedClaim assumption) {
+        return !unenforceable.contains(assumption.name());
     }
 
     /**

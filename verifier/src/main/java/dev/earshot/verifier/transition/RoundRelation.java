@@ -84,6 +84,11 @@ public record RoundRelation(
         return each.process().filter(var -> var == sender || var == process).isEmpty();
     }
 
+    /** Whether it is about {@code send} or {@code output}, which run before the round has heard-of sets. */
+    public boolean isBeforeHearing(Definedness each) {
+        return each.process().filter(var -> var == process).isEmpty();
+    }
+
     /** The relation as a formula: for all processes, each state function after the round is its term. */
     public Term formula() {
         List<Term> parts = new ArrayList<>();

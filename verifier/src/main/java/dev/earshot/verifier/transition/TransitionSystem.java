@@ -206,7 +206,8 @@ public record TransitionSystem(
                         it.where(),
                         it.process(),
                         it.heard(),
-                        it.at().stream().map(each -> each.map(change)).toList())),
+                        it.at().stream().map(each -> each.map(change)).toList(),
+                        it.unenforceable())),
                 mapped(claims, change),
                 terminations.stream().map(it -> it.map(change)).toList());
     }

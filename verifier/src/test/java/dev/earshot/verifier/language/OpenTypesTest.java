@@ -85,13 +85,6 @@ class OpenTypesTest {
         }
     }
 
-    static final class Plain extends Telling<Boolean> {
-        @Override
-        protected void init(Boolean input) {
-            odd = false;
-        }
-    }
-
     /** Sends a number that is no input, in the type of inputs. */
     static final class Timed extends RoundProcess<Integer, Integer> {
         record Stamped(Integer x, Integer time) {}
@@ -180,17 +173,6 @@ class OpenTypesTest {
     @Test
     void a_type_that_holds_itself_is_refused() {
         assertThat(refused(nobodyIsOdd(Chained::new))).contains("type Chain holds itself");
-    }
-
-    @Test
-    void nobody_waits_for_messages_that_are_not_altered() {
-        Protocol<Plain> protocol = Protocol.of(Plain::new, spec -> {
-            spec.assume(ValueFaults.atMostAltered(p -> 1));
-            spec.enforce("a majority", (p, heard) -> 2 * heard > p.n());
-            spec.invariant("nobody is odd", g -> g.none(p -> p.odd));
-        });
-
-        assertThat(refused(protocol)).contains("\"a majority\" cannot imply what is assumed; leave enforce out");
     }
 
     @Test
