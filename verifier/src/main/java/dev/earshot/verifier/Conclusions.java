@@ -1,21 +1,27 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.Scopes;
+import dev.earshot.verifier.scope.VerdictScope;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -23,7 +29,21 @@ import java.util.stream.Collectors;
  * from them, and all of it under the assumptions: a claim is proved only if its own obligations and all of these are.
  */
 final class Conclusions {
+    /** What is claimed. */
+    private enum Kind {
+        GIVEN,
+        ASSUMPTION,
+        INVARIANT,
+        DEFINEDNESS,
+        PROPERTY,
+        STEP,
+        REACHABLE,
+        TERMINATION
+    }
+
     private final TransitionSystem system;
+    private final Scopes scopes;
+    private final Function<Obligation, Optional<Sequent>> shown;
     private final String className;
     private final Map<Obligation, ObligationReport> decided;
     private final Map<String, Trace> executions;
@@ -34,6 +54,7 @@ final class Conclusions {
 
     /**
      * @param decided every obligation
+     * @param shown the alternative by which an obligation was proved, if that is known
      * @param passedOver those for which no proof was tried, since a run breaks their claim or one that it depends on
      * @param executions by claim: runs that break it, or that reach it
      * @param unreached the terminations that start from states which no run was seen to reach
@@ -41,14 +62,17 @@ final class Conclusions {
      */
     Conclusions(
             TransitionSystem system,
-            String className,
+            Protocol<?> protocol,
             Map<Obligation, ObligationReport> decided,
+            Function<Obligation, Optional<Sequent>> shown,
             Set<Obligation> passedOver,
             Map<String, Trace> executions,
             Set<String> unreached,
             Culprits culprits) {
         this.system = system;
-        this.className = className;
+        this.className = protocol.type().getName();
+        this.scopes = new Scopes(protocol, system, List.copyOf(decided.keySet()));
+        this.shown = shown;
         this.decided = decided;
         this.passedOver = passedOver;
         this.executions = executions;
@@ -106,57 +130,53 @@ final class Conclusions {
         // what is given is told with each claim; here only if it is not seen to be possible
         system.constraints().stream()
                 .filter(constraint -> unproved.contains(constraint.name()))
-                .forEach(constraint -> add(claims, constraint, "given"));
-        system.assumptions().forEach(assumption -> add(claims, assumption, "assumption"));
-        system.presence().forEach(invariant -> add(claims, invariant, "invariant"));
+                .forEach(constraint -> claims.add(report(constraint, Kind.GIVEN)));
+        system.assumptions().stream()
+                .filter(assumption -> !of(assumption.name()).isEmpty())
+                .forEach(assumption -> claims.add(report(assumption, Kind.ASSUMPTION)));
+        system.presence().forEach(invariant -> claims.add(report(invariant, Kind.INVARIANT)));
         List<ObligationReport> definedness = of(Obligations.DEFINEDNESS);
         if (!definedness.isEmpty()) {
             Place where = new Place(
                     definedness.get(0).where().className(),
                     definedness.get(0).where().file(),
                     0);
-            claims.add(report(Obligations.DEFINEDNESS, "definedness", where, assumptions(), definedness));
+            claims.add(report(Obligations.DEFINEDNESS, Kind.DEFINEDNESS, where, scopes.ofRuns(List.of())));
         }
-        system.claims().forEach(claim -> add(claims, claim, kind(claim.kind())));
-        system.terminations()
-                .forEach(chain -> claims.add(report(
-                        chain.name(),
-                        "termination",
-                        Proofs.place(className, chain.where()),
-                        conditions(chain),
-                        of(chain.name()))));
+        system.claims().forEach(claim -> claims.add(report(claim, kind(claim.kind()))));
+        for (GoodRounds chain : system.terminations()) {
+            VerdictScope scope = scopes.ofTermination(chain, sequents(chain.name()));
+            claims.add(report(chain.name(), Kind.TERMINATION, Proofs.place(className, chain.where()), scope));
+        }
         return claims;
     }
 
-    private void add(List<ClaimReport> claims, StatedClaim claim, String kind) {
-        List<ObligationReport> obligations = of(claim.name());
-        if (obligations.isEmpty() && claim.kind() == StatedClaim.Kind.ASSUMPTION) {
-            return;
-        }
-        String holdsIf = claim.kind() == StatedClaim.Kind.ASSUMPTION ? "" : assumptions();
-        claims.add(report(claim.name(), kind, Proofs.place(className, claim.where()), holdsIf, obligations));
+    private ClaimReport report(StatedClaim claim, Kind kind) {
+        List<Sequent> own = sequents(claim.name());
+        VerdictScope scope = kind == Kind.ASSUMPTION ? scopes.ofAssumption(own) : scopes.ofRuns(own);
+        return report(claim.name(), kind, Proofs.place(className, claim.where()), scope);
     }
 
-    private static String kind(StatedClaim.Kind kind) {
+    private static Kind kind(StatedClaim.Kind kind) {
         return switch (kind) {
-            case INVARIANT, INVARIANT_SINCE_START -> "invariant";
-            case PROPERTY, PROPERTY_SINCE_START -> "property";
-            case STEP -> "step";
-            case REACHABLE -> "reachable";
+            case INVARIANT, INVARIANT_SINCE_START -> Kind.INVARIANT;
+            case PROPERTY, PROPERTY_SINCE_START -> Kind.PROPERTY;
+            case STEP -> Kind.STEP;
+            case REACHABLE -> Kind.REACHABLE;
             case CONSTRAINT, ASSUMPTION, CONDITION, REACHED -> throw new AssertionError(kind + " is not claimed");
         };
     }
 
-    private String assumptions() {
-        return system.assumptions().stream().map(StatedClaim::name).collect(Collectors.joining(", "));
-    }
-
-    private String conditions(GoodRounds chain) {
-        String good = chain.links().stream()
-                .map(link -> link.conditions().stream().map(StatedClaim::name).collect(Collectors.joining(" and ")))
-                .map(each -> each.isEmpty() ? "any" : each)
-                .collect(Collectors.joining(", then "));
-        return assumptions().isEmpty() ? good : assumptions() + ", and in good rounds " + good;
+    /** For each obligation of the claim, the sequent that was proved, or else the first. */
+    private List<Sequent> sequents(String claim) {
+        return decided.keySet().stream()
+                .filter(obligation -> obligation.claim().equals(claim))
+                .flatMap(obligation ->
+                        shown
+                                .apply(obligation)
+                                .or(() -> obligation.alternatives().stream().findFirst())
+                                .stream())
+                .toList();
     }
 
     private List<ObligationReport> of(String claim) {
@@ -166,13 +186,15 @@ final class Conclusions {
                 .toList();
     }
 
-    private ClaimReport report(
-            String name, String kind, Place where, String holdsIf, List<ObligationReport> obligations) {
-        Verdict verdict = verdict(name, kind, obligations);
+    private ClaimReport report(String name, Kind kind, Place where, VerdictScope scope) {
+        List<ObligationReport> obligations = of(name);
+        Verdict verdict = verdict(name, kind, obligations, new Verdict.Proved(scope.constraints()));
         List<ObligationReport> told = verdict instanceof Verdict.Refuted
                 ? obligations.stream().map(Conclusions::ofFalseClaim).toList()
                 : obligations;
-        return new ClaimReport(name, kind, where, verdict, holdsIf, told);
+        boolean isExecuted = kind == Kind.REACHABLE || verdict instanceof Verdict.Refuted;
+        return new ClaimReport(
+                name, kind.name().toLowerCase(Locale.ROOT), where, verdict, isExecuted ? scope.ofRun() : scope, told);
     }
 
     /**
@@ -191,9 +213,9 @@ final class Conclusions {
                 : it;
     }
 
-    private Verdict verdict(String name, String kind, List<ObligationReport> obligations) {
+    private Verdict verdict(String name, Kind kind, List<ObligationReport> obligations, Verdict.Proved proved) {
         Trace trace = executions.get(name);
-        if (kind.equals("reachable")) {
+        if (kind == Kind.REACHABLE) {
             return trace != null ? new Verdict.Witnessed(trace) : unknown("no run that reaches it was found");
         }
         if (trace != null) {
@@ -209,18 +231,18 @@ final class Conclusions {
         if (obligations.isEmpty()) {
             return unknown("nothing is to be proved of it");
         }
-        return kind.equals("assumption") ? proved(system) : resting(name);
+        return kind == Kind.ASSUMPTION && !scopes.hasInvariants(sequents(name)) ? proved : resting(name, proved);
     }
 
     /** The verdict on a claim whose own obligations are proved, given the claims that it depends on. */
-    private Verdict resting(String name) {
+    private Verdict resting(String name, Verdict.Proved proved) {
         if (!unproved.isEmpty()) {
             return new Verdict.Given(unproved, unproved.stream().anyMatch(this::isBroken));
         }
         return unreached.contains(name)
                 ? unknown("it is proved from states that no run was found to reach, in groups of up to"
                         + " seven processes, so it may say nothing: " + start(name))
-                : proved(system);
+                : proved;
     }
 
     private boolean isBroken(String claim) {

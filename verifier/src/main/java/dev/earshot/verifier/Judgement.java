@@ -177,7 +177,7 @@ final class Judgement<P extends RoundProcess<?, ?>> {
         }
         traces.putAll(unenforced(failed));
         List<Report.ClaimReport> claims = new Conclusions(
-                        system, protocol.type().getName(), decided, passedOver, traces, unreached(decided), culprits)
+                        system, protocol, decided, proofs::shown, passedOver, traces, unreached(decided), culprits)
                 .claims();
         List<Report.Explored> explored =
                 new Meeting<>(instances, options.states(), session::isCancelled).of(claims, workers);
@@ -453,9 +453,9 @@ final class Judgement<P extends RoundProcess<?, ?>> {
         for (Obligation obligation : obligations) {
             if (obligation.kind() == Obligation.Kind.POSSIBLE) {
                 proofs.shown(obligation)
-                        .filter(how -> !how.endsWith("n >= 1"))
-                        .ifPresent(how ->
-                                notes.add("\"" + obligation.name() + "\" is shown for a part of the groups: " + how));
+                        .filter(how -> Obligations.smallestGroup(how) > 1)
+                        .ifPresent(how -> notes.add("\"" + obligation.name() + "\" is shown for a part of the groups: "
+                                + how.goal().label()));
             }
         }
         return notes;

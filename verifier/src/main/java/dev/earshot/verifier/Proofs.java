@@ -45,8 +45,8 @@ final class Proofs<P extends RoundProcess<?, ?>> {
      */
     private final Set<Path> made = ConcurrentHashMap.newKeySet();
 
-    /** By obligation, the label of the alternative that could be proved. */
-    private final Map<Obligation, String> shown = new ConcurrentHashMap<>();
+    /** By obligation, the alternative that could be proved. */
+    private final Map<Obligation, Sequent> shown = new ConcurrentHashMap<>();
 
     /** What was proved now, and by what. */
     private final Map<Obligation, Certificate> certificates = new ConcurrentHashMap<>();
@@ -133,7 +133,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
                 outcome = null;
             } else if (outcome instanceof Outcome.Proved found) {
                 certificates.put(obligation, found.certificate());
-                shown.put(obligation, sequent.goal().label());
+                shown.put(obligation, sequent);
                 break;
             }
         }
@@ -168,8 +168,8 @@ final class Proofs<P extends RoundProcess<?, ?>> {
                 && session.possibility(sequent.hypotheses()) != Session.Possibility.SEEN;
     }
 
-    /** How an obligation was shown, if it was: the label of the alternative that could be proved. */
-    Optional<String> shown(Obligation obligation) {
+    /** How an obligation was shown, if it was: the alternative that could be proved. */
+    Optional<Sequent> shown(Obligation obligation) {
         return Optional.ofNullable(shown.get(obligation));
     }
 

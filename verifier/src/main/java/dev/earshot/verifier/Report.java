@@ -1,5 +1,7 @@
 package dev.earshot.verifier;
 
+import dev.earshot.verifier.scope.Premise;
+import dev.earshot.verifier.scope.VerdictScope;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -105,14 +107,14 @@ public record Report(
      *
      * @param kind what is claimed, as in {@code invariant}, {@code property}, {@code step}, {@code reachable},
      *     {@code termination}, {@code assumption}, {@code definedness}
-     * @param holdsIf the conditions on heard-of sets under which it holds, as text; empty for none
+     * @param scope all that the verdict takes to be true without proof
      */
     public record ClaimReport(
             String name,
             String kind,
             Place where,
             Verdict verdict,
-            String holdsIf,
+            VerdictScope scope,
             List<ObligationReport> obligations) {
         /**
          * Copies the list.
@@ -131,6 +133,30 @@ public record Report(
                             + obligation.verdict().strength());
                 }
             }
+        }
+
+        /** A claim whose only premise, if the text is not empty, is an assumption on heard-of sets. */
+        public ClaimReport(
+                String name,
+                String kind,
+                Place where,
+                Verdict verdict,
+                String holdsIf,
+                List<ObligationReport> obligations) {
+            this(
+                    name,
+                    kind,
+                    where,
+                    verdict,
+                    holdsIf.isEmpty()
+                            ? VerdictScope.NONE
+                            : new VerdictScope(List.of(new Premise(Premise.Kind.ASSUMPTION, holdsIf))),
+                    obligations);
+        }
+
+        /** The premises that the strength of the verdict does not name, as text; empty for none. */
+        public String holdsIf() {
+            return scope.conditions();
         }
     }
 

@@ -114,6 +114,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.earshot.verifier.report",
                     "dev.earshot.verifier.store",
+                    "dev.earshot.verifier.scope",
                     "dev.earshot.verifier",
                     "dev.earshot.specs..",
                     "com.fasterxml.jackson..",

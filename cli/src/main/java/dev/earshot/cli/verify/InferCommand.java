@@ -110,6 +110,9 @@ public final class InferCommand extends Question {
                 .claims()
                 .forEach(claim -> verdicts.put(claim.name(), claim.verdict().strength()));
         data.put("verdicts", verdicts);
+        Map<String, String> conditions = new LinkedHashMap<>();
+        found.report().claims().forEach(claim -> conditions.put(claim.name(), claim.holdsIf()));
+        data.put("holds_if", conditions);
         Map<String, Object> summary = new LinkedHashMap<>();
         summary.put("inferred", found.statements().size());
         summary.putAll(reports.figures());

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.explore;
 
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
@@ -60,6 +61,12 @@ public final class Notes {
                 .spec()
                 .given()
                 .forEach(given -> notes.add("runs begin as given: " + given.name()));
+        done.plan().setup().assumptions().forEach(it -> notes.add("rounds are as assumed: " + it.name()));
+        for (GoodPhases<?> phases : done.plan().setup().terminations()) {
+            phases.start()
+                    .ifPresent(start ->
+                            notes.add("\"" + phases.name() + "\" is checked starting from \"" + start.name() + "\""));
+        }
         if (done.plan().setup().protocol().isAltered()) {
             notes.add("a message may be altered into any other that can be made of the values tried"
                     + (done.plan().setup().altersLeaves() ? "; a map or a tree keeps its shape" : "")

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The obligations of an algorithm. If all are valid, then in every run whose heard-of sets satisfy the assumptions
@@ -210,7 +211,7 @@ public final class Obligations {
                                 ? heard.getValue().apply(arguments.get(0), arguments.get(1))
                                 : Terms.apply(function, arguments));
                 List<Labelled> with = new ArrayList<>(given);
-                with.add(new Labelled("n >= " + least, Terms.ge(Terms.n(), Terms.integer(least))));
+                with.add(atLeast(least));
                 alternatives.add(premises.sequent(name, with, heard.getKey() + ", n >= " + least, goal));
             }
         }
@@ -218,6 +219,18 @@ public final class Obligations {
         together.addAll(premises.arrivals(round));
         together.add(new Labelled(name, condition));
         add(Kind.POSSIBLE, claim, name, where, round, alternatives, together);
+    }
+
+    private static Labelled atLeast(int least) {
+        return new Labelled("n >= " + least, Terms.ge(Terms.n(), Terms.integer(least)));
+    }
+
+    /** The smallest group that a sequent about the possibility of a condition speaks of; 1 for any other sequent. */
+    public static int smallestGroup(Sequent sequent) {
+        return IntStream.rangeClosed(1, LARGEST_SMALLEST_GROUP)
+                .filter(least -> sequent.hypotheses().contains(atLeast(least)))
+                .max()
+                .orElse(1);
     }
 
     /** When p must hear of q, by each conjunct about all p and q that asks nothing else of heard-of sets. */

@@ -116,6 +116,13 @@ final class JsonReport {
         node.put("kind", claim.kind());
         node.set("where", place(claim.where(), reports.sources()));
         node.put("holdsIf", claim.holdsIf());
+        node.set(
+                "scope",
+                JsonTrees.array(
+                        claim.scope().premises(),
+                        premise -> JsonTrees.object()
+                                .put("kind", premise.kind().id())
+                                .put("text", premise.text())));
         node.set("verdict", verdict(claim.verdict(), reports.sources()));
         reports.replays().command(claim.verdict()).ifPresent(command -> node.put("replay", command));
         node.set("obligations", JsonTrees.array(claim.obligations(), it -> obligation(it, reports.sources())));

@@ -123,7 +123,6 @@ public final class ReportStore {
         List<ObligationReport> obligations = claim.obligations().stream()
                 .map(it -> new ObligationReport(it.name(), it.where(), it.verdict(), it.effort(), Duration.ZERO, true))
                 .toList();
-        return new ClaimReport(
-                claim.name(), claim.kind(), claim.where(), claim.verdict(), claim.holdsIf(), obligations);
+        return new ClaimReport(claim.name(), claim.kind(), claim.where(), claim.verdict(), claim.scope(), obligations);
     }
 }

@@ -18,6 +18,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.obligation.Scopes;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -176,6 +177,13 @@ public final class Lateness {
                 seed);
         List<String> notes = new ArrayList<>();
         if (!late.isEmpty()) {
+            String implicit = new Scopes(protocol, session.system(), List.of())
+                    .ofRuns(List.of())
+                    .implicit()
+                    .conditions();
+            if (!implicit.isEmpty()) {
+                notes.add("the proofs hold if " + implicit);
+            }
             notes.addAll(reading.notes());
             // a proof is of what was read, so that is compared with the running code
             notes.addAll(verifier.validate(protocol, reading));

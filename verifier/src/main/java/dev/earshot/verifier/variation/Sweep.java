@@ -15,6 +15,7 @@ import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.scope.VerdictScope;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -157,12 +158,13 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
     }
 
     private Point proved(Map<String, Integer> values, boolean isAllowed, Report report) {
-        return new Point(
-                values,
-                isAllowed,
-                Finding.PROVED,
-                asked(report).get(0).verdict().strength(),
-                Optional.empty());
+        String implicit = new VerdictScope(asked(report).stream()
+                        .flatMap(claim -> claim.scope().implicit().premises().stream())
+                        .distinct()
+                        .toList())
+                .conditions();
+        String detail = asked(report).get(0).verdict().strength() + (implicit.isEmpty() ? "" : ", if " + implicit);
+        return new Point(values, isAllowed, Finding.PROVED, detail, Optional.empty());
     }
 
     private static Point refuted(Map<String, Integer> values, boolean isAllowed, String claim, Trace run) {
