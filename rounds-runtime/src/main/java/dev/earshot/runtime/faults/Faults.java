@@ -2,6 +2,7 @@ package dev.earshot.runtime.faults;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,10 +16,15 @@ import java.util.SplittableRandom;
  */
 public final class Faults {
     /** What is done to messages at one time; immutable. */
-    private record Conditions(Network network, List<PidSet> parts) {
-        static final Conditions NONE = new Conditions(Network.FAULTLESS, List.of());
+    private record Conditions(Network network, List<PidSet> parts, List<LinkSet> cuts) {
+        static final Conditions NONE = new Conditions(Network.FAULTLESS, List.of(), List.of());
 
         boolean divides(int from, int to) {
+            for (int i = 0; i < cuts.size(); i++) {
+                if (cuts.get(i).contains(from, to)) {
+                    return true;
+                }
+            }
             if (parts.isEmpty()) {
                 return false;
             }
@@ -44,12 +50,37 @@ public final class Faults {
         return new Faults(seed);
     }
 
-    /** Replaces the behaviour of the links; any partition stays. */
+    /** Replaces the behaviour of the links; any partition and any cut stay. */
     public synchronized Faults network(Network network) {
-        List<PidSet> parts = conditions.parts;
-        conditions =
-                network.equals(Network.FAULTLESS) && parts.isEmpty() ? Conditions.NONE : new Conditions(network, parts);
+        return set(network, conditions.parts, conditions.cuts);
+    }
+
+    private Faults set(Network network, List<PidSet> parts, List<LinkSet> cuts) {
+        Conditions next = new Conditions(network, parts, List.copyOf(cuts));
+        conditions = next.equals(Conditions.NONE) ? Conditions.NONE : next;
         return this;
+    }
+
+    /** From now on each message on these links is lost with this probability, whatever the loss of other links is. */
+    public synchronized Faults loss(LinkSet links, double probability) {
+        List<LinkLoss> losses = new ArrayList<>(conditions.network.linkLosses());
+        losses.removeIf(before -> before.links().equals(links));
+        losses.add(new LinkLoss(links, Loss.independent(probability)));
+        return network(conditions.network.withLinkLosses(losses));
+    }
+
+    /** From now on no message passes these links: a partition in one direction. Cuts add to each other. */
+    public synchronized Faults cut(LinkSet links) {
+        List<LinkSet> cuts = new ArrayList<>(conditions.cuts);
+        cuts.add(links);
+        return set(conditions.network, conditions.parts, cuts);
+    }
+
+    /** Ends one {@link #cut} that was made with an equal set, if there is one; other cuts and any partition stay. */
+    public synchronized Faults restore(LinkSet links) {
+        List<LinkSet> cuts = new ArrayList<>(conditions.cuts);
+        cuts.remove(links);
+        return set(conditions.network, conditions.parts, cuts);
     }
 
     /** From now on each message is lost with this probability. */
@@ -69,8 +100,7 @@ public final class Faults {
 
     /** From now on messages pass only within these parts; a process in none of them is cut off. */
     public synchronized Faults partition(PidSet... parts) {
-        conditions = new Conditions(conditions.network, parts.length == 0 ? List.of(PidSet.empty()) : List.of(parts));
-        return this;
+        return set(conditions.network, parts.length == 0 ? List.of(PidSet.empty()) : List.of(parts), conditions.cuts);
     }
 
     /** From now on these processes are cut off, and the others of p0 … p(n-1) reach each other. */
@@ -78,10 +108,9 @@ public final class Faults {
         return partition(PidSet.all(n).minus(PidSet.of(processes)));
     }
 
-    /** Ends any partition. */
+    /** Ends any partition; cuts stay. */
     public synchronized Faults join() {
-        conditions = new Conditions(conditions.network, List.of());
-        return network(conditions.network);
+        return set(conditions.network, List.of(), conditions.cuts);
     }
 
     /** From now on nothing goes wrong between processes. */
@@ -166,7 +195,7 @@ public final class Faults {
                 }
                 nanos += waits;
             }
-            if (isLost(network.loss(), to)) {
+            if (isLost(network.loss(from, to), to)) {
                 return LOST;
             }
             nanos += network.links().between(from, to).nanos(random);

@@ -56,6 +56,22 @@ public sealed interface Incident {
         }
     }
 
+    /** No message passes these links. */
+    record Cut(long at, LinkSet links) implements Incident {
+        @Override
+        public void on(Operated run) {
+            run.faults().cut(links);
+        }
+    }
+
+    /** The cut of these links ends. */
+    record Restore(long at, LinkSet links) implements Incident {
+        @Override
+        public void on(Operated run) {
+            run.faults().restore(links);
+        }
+    }
+
     /** All links are different. */
     record Change(long at, Network network) implements Incident {
         @Override
