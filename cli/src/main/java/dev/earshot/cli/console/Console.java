@@ -4,6 +4,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.LongSupplier;
@@ -65,8 +66,11 @@ public record Console(
         return err.checkError() || results;
     }
 
-    /** The file or folder that the operator means. */
+    /** The file or folder that the operator means; a leading {@code ~} that no shell expanded is the home folder. */
     public Path resolve(Path path) {
+        if (path.startsWith("~") && !Files.exists(directory.resolve("~"))) {
+            return Path.of(System.getProperty("user.home"), path.toString().substring(1));
+        }
         return directory.resolve(path);
     }
 }

@@ -222,8 +222,9 @@ final class CompareCommand extends Question {
     static final class Percent implements ITypeConverter<Double> {
         @Override
         public Double convert(String text) {
-            if (text.matches("[0-9]{1,6}(\\.[0-9]{1,6})?%")) {
-                return Double.parseDouble(text.substring(0, text.length() - 1)) / 100;
+            String typed = text.replace(',', '.').replaceFirst("[\\s\u00A0]+%$", "%");
+            if (typed.matches("[0-9]{1,6}(\\.[0-9]{1,6})?%") && !text.matches("[1-9][0-9]*,[0-9]{3}\\D*")) {
+                return Double.parseDouble(typed.substring(0, typed.length() - 1)) / 100;
             }
             throw new TypeConversionException("'" + text + "' is not a percentage, as in 5%");
         }

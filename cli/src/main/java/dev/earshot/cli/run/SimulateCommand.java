@@ -39,6 +39,8 @@ import picocli.CommandLine.Option;
             "What goes wrong is said in the words of experiments; docs/formats/experiment.md explains them."
         })
 public final class SimulateCommand extends Question {
+    private static final int MAX_RUNS = 1_000_000_000;
+
     @Mixin
     ProtocolOptions protocol;
 
@@ -74,7 +76,9 @@ public final class SimulateCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws Exception {
-        if (seed > Long.MAX_VALUE - runs + 1) {
+        if (runs > MAX_RUNS) {
+            throw new InputException("--runs " + runs + " is too many: the limit is " + MAX_RUNS);
+        } else if (seed > Long.MAX_VALUE - runs + 1) {
             throw new InputException("--seed " + seed + " leaves no seeds for " + runs + " --runs: the last one is "
                     + Long.MAX_VALUE + "; begin with a smaller one");
         }

@@ -35,10 +35,13 @@ interface ClockModel {
                 all = all.and((clocks, random) -> clocks.withComputing(process, each));
             } else {
                 Duration each = NamedValues.plain(part.strip());
-                for (int p = 0; p < n; p++) {
-                    int process = p;
-                    all = all.and((clocks, random) -> clocks.withComputing(process, each));
-                }
+                all = all.and((clocks, random) -> {
+                    Clocks slower = clocks;
+                    for (int p = 0; p < n; p++) {
+                        slower = slower.withComputing(p, each);
+                    }
+                    return slower;
+                });
             }
         }
         return all;

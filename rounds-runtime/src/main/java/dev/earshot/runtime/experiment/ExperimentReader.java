@@ -22,6 +22,9 @@ final class ExperimentReader {
     /** More settings than anybody means. */
     private static final long MOST_SETTINGS = 100_000;
 
+    private static final int MAX_PROBLEMS = 100;
+    private static final int MAX_VALUE_LENGTH = 10_000;
+
     private final ProtocolSource protocols;
     private final Models models;
     private final Map<String, SettingLine> entries = new LinkedHashMap<>();
@@ -41,6 +44,11 @@ final class ExperimentReader {
                         entry.where(),
                         "unknown key '" + entry.key() + "'" + Nearest.question(entry.key(), known()) + "; the keys are "
                                 + String.join(", ", OTHERS) + ", " + String.join(", ", Key.words()));
+            } else if (entry.values().stream().anyMatch(value -> value.text().length() > MAX_VALUE_LENGTH)) {
+                problem(
+                        entry.where(),
+                        "a value of " + entry.key() + " is longer than " + MAX_VALUE_LENGTH
+                                + " characters, which is the limit");
             } else {
                 entries.put(
                         entry.key(),
@@ -74,7 +82,8 @@ final class ExperimentReader {
                 StoppingRule.ALLOWED);
         Map<Key, List<String>> axes = axes();
         Key x = single("x", x(axes).word(), text -> varied(text, axes), "a key with several values");
-        List<Setting> settings = settings(axes);
+        List<Setting> settings =
+                settings(axes, repetitions == null ? 1 : repetitions, until != null && until.isPresent());
         if (!problems.isEmpty()) {
             throw new BadExperimentException(inOrder());
         }
@@ -155,12 +164,22 @@ final class ExperimentReader {
                 .orElseThrow(() -> new IllegalArgumentException("there is no such key"));
     }
 
-    private List<Setting> settings(Map<Key, List<String>> axes) {
+    private List<Setting> settings(Map<Key, List<String>> axes, int repetitions, boolean stopsEarly) {
         List<Setting> settings = new ArrayList<>();
         long count =
                 axes.values().stream().mapToLong(List::size).reduce(1, (a, b) -> Math.min(MOST_SETTINGS + 1, a * b));
         if (count > MOST_SETTINGS) {
             problem("", "the grid has more than " + MOST_SETTINGS + " settings; give some keys fewer values");
+            return settings;
+        }
+        try {
+            Heap.RUNS.require(stopsEarly ? count : (double) count * repetitions);
+        } catch (IllegalArgumentException e) {
+            SettingLine entry = entries.get("repetitions");
+            problem(
+                    entry == null ? "" : entry.where(),
+                    "repetitions is " + repetitions + " for " + count + (count == 1 ? " setting: " : " settings: ")
+                            + e.getMessage());
             return settings;
         }
         if (axes.get(Key.PROTOCOL).contains("")) {
@@ -171,7 +190,9 @@ final class ExperimentReader {
             Parameters parameters = reading.parameters();
             reading.problems.forEach((key, message) ->
                     problem(where(key, texts.get(key)), key.word() + " is '" + texts.get(key) + "': " + message));
-            if (parameters != null) {
+            if (problems.values().stream().mapToInt(Set::size).sum() > MAX_PROBLEMS) {
+                break;
+            } else if (parameters != null) {
                 settings.add(new Setting(settings.size(), texts, parameters, models));
             }
         }
@@ -195,6 +216,7 @@ final class ExperimentReader {
 
     private List<String> inOrder() {
         return problems.entrySet().stream()
+                .limit(MAX_PROBLEMS)
                 .sorted(Comparator.comparingInt(entry -> places.indexOf(entry.getKey())))
                 .flatMap(entry -> entry.getValue().stream())
                 .toList();

@@ -4,6 +4,7 @@ import dev.earshot.runtime.faults.Adversary;
 import dev.earshot.runtime.faults.Capacity;
 import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Lies;
+import dev.earshot.runtime.faults.LinkSet;
 import dev.earshot.runtime.faults.Loss;
 import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
@@ -149,7 +150,7 @@ final class FaultNotation {
         return NamedValues.span(text).toNanos();
     }
 
-    private static int process(String text, int n, String what) {
+    static int process(String text, int n, String what) {
         Matcher process = PROCESS.matcher(text);
         if (!process.matches()) {
             throw new IllegalArgumentException("'" + text + "' is no " + what);
@@ -181,9 +182,44 @@ final class FaultNotation {
         });
     }
 
+    private static Plan cuts(List<LinkSet> all, long from, Long until) {
+        List<Incident> incidents = new ArrayList<>();
+        for (LinkSet links : all) {
+            incidents.add(new Incident.Cut(from, links));
+            if (until != null) {
+                incidents.add(new Incident.Restore(until, links));
+            }
+        }
+        return Plan.of(incidents);
+    }
+
+    /** How many incidents a second the random and alternating parts of a valid text draw for one process, on average. */
+    static double incidentsPerSecond(String text) {
+        double all = 0;
+        for (String part : text.split("\\+", -1)) {
+            NamedValues call = NamedValues.of(part);
+            if (call.is("random", 2)) {
+                all += 2e9
+                        / ((double) call.span(0, "every").toNanos()
+                                + call.span(1, "lasting").toNanos());
+            } else if (call.is("alternating", 2)) {
+                all += 2e9
+                        / ((double) call.span(0, "before").toNanos()
+                                + call.span(1, "later").toNanos());
+            }
+        }
+        return all;
+    }
+
     /** Which processes reach each other only, from when to when. */
     static Plan partitions(String text, int n) {
         return plan(text, Plan::partitions, (what, from, until) -> {
+            NamedValues call = NamedValues.of(what);
+            if (call.is("cut", 1)) {
+                return cuts(LinkNotation.links(call.values().get(0), n), from == null ? 0 : from, until);
+            } else if (what.contains("->")) {
+                throw new IllegalArgumentException("to cut these links, write cut(" + what + ")");
+            }
             List<PidSet> parts = new ArrayList<>();
             for (String part : what.split("\\|", -1)) {
                 PidSet set = PidSet.empty();

@@ -23,7 +23,11 @@ public enum Key {
     /** How long messages take. */
     DELAY("delay", "How long messages take", "5ms", Models.DELAYS),
     /** How often messages are lost. */
-    LOSS("loss", "How often messages are lost", "0", Models.LOSSES),
+    LOSS(
+            "loss",
+            "How often messages are lost, on all links or on single ones as in 0.01 + p0 -> p1 0.3",
+            "0",
+            Models.LOSSES),
     /** How often messages are sent twice. */
     DUPLICATION("duplication", "How often messages are sent twice", "0", "a probability from 0 to 1"),
     /** Whether messages overtake each other. */
@@ -46,7 +50,7 @@ public enum Key {
             "partition",
             "Who reaches whom, and when",
             "none",
-            "none, parts such as p0 p1 | p2@50ms..200ms, joined by +, or random(every 500ms, lasting 100ms)"),
+            "none, parts such as p0 p1 | p2@50ms..200ms, links such as cut(p0 -> p1 p2)@50ms..200ms, joined by +, or random(every 500ms, lasting 100ms)"),
     /** Who crashes, and when. */
     CRASH(
             "crash",

@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 public final class Models {
     static final String DELAYS =
             "none, 5ms, uniform(1ms, 9ms), exponential(1ms, mean 4ms), log-normal(median 5ms, sigma 0.5),"
-                    + " pareto(scale 1ms, shape 1.5), measured(FILE, ms), matrix(FILE, ms), matrix(FILE, ms, sigma 0.3),"
+                    + " pareto(scale 1ms, shape 1.5), measured(FILE, ms), matrix(FILE, ms), matrix(FILE, ms, sigma 0.3), matrix(FILE, ms, round trip, places NAMES),"
                     + " lan, regions, or class: and the name of a class that implements Delay";
     static final String LOSSES = "a probability from 0 to 1, bursts(0.1, length 5), or gilbert-elliott(to-bad 0.01,"
             + " to-good 0.2, good 0, bad 0.8)";

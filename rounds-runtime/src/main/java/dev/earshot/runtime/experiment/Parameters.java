@@ -6,7 +6,6 @@ import dev.earshot.runtime.faults.Clocks;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Links;
-import dev.earshot.runtime.faults.Loss;
 import dev.earshot.runtime.faults.Network;
 import dev.earshot.runtime.faults.Plan;
 import dev.earshot.runtime.notation.NamedValues;
@@ -117,6 +116,8 @@ public record Parameters(
         /** More processes than anybody has. */
         private static final int MANY = 1_000_000;
 
+        private static final int MAX_INSTANCES = 1_000_000_000;
+
         private final Map<Key, String> texts;
         private final ProtocolSource protocols;
         private final Models models;
@@ -149,7 +150,8 @@ public record Parameters(
 
         /** The setting; null if there are problems. */
         Parameters parameters() {
-            Integer n = read(Key.N, text -> NamedValues.count(text, 1));
+            Integer given = read(Key.N, text -> NamedValues.count(text, 1));
+            Integer n = given != null && fits(Key.N, Heap.LINKS, (double) given * given) ? given : null;
             protocol = n == null ? null : read(Key.PROTOCOL, text -> protocols.find(text, n));
             // with a wrong n all else is still looked at
             int group = n == null ? MANY : n;
@@ -161,11 +163,11 @@ public record Parameters(
             Closing closing = read(Key.CLOSE, Policies::closing);
             CatchUp catchUp = read(Key.CATCH_UP, Policies::catchUp);
             Load load = read(Key.LOAD, Reading::load);
-            Integer instances = read(Key.INSTANCES, text -> NamedValues.count(text, 1));
+            Integer instances = read(Key.INSTANCES, Reading::instances);
             Duration limit = read(Key.LIMIT, NamedValues::span);
             String synchrony = read(Key.SYNCHRONY, text -> oneOf(text, "refused", "acknowledged"));
             String engine = read(Key.ENGINE, text -> oneOf(text, "simulated", "akka", "processes"));
-            if (!problems.isEmpty()) {
+            if (!problems.isEmpty() || !fits(n, load, instances, limit)) {
                 return null;
             }
             return new Parameters(
@@ -185,15 +187,46 @@ public record Parameters(
                     !engine.equals("simulated"));
         }
 
+        private boolean fits(int n, Load load, int instances, Duration limit) {
+            double open = load.rate() > 0 ? 1 : Math.min(load.window(), instances);
+            double seconds = limit.toNanos() / 1e9;
+            return fits(Key.LOAD, Heap.OPEN_INSTANCES, open * n)
+                    && fits(Key.CRASH, Heap.INCIDENTS, n * seconds * perSecond(Key.CRASH))
+                    && fits(Key.PAUSE, Heap.INCIDENTS, n * seconds * perSecond(Key.PAUSE))
+                    && fits(Key.PARTITION, Heap.INCIDENTS, seconds * perSecond(Key.PARTITION))
+                    && fits(Key.CHANGE_AT, Heap.INCIDENTS, seconds * perSecond(Key.CHANGE_AT));
+        }
+
+        private double perSecond(Key key) {
+            return Spelling.parse(texts.get(key), FaultNotation::incidentsPerSecond);
+        }
+
+        private boolean fits(Key key, Heap use, double count) {
+            try {
+                use.require(count);
+                return true;
+            } catch (IllegalArgumentException e) {
+                problems.put(key, e.getMessage());
+                return false;
+            }
+        }
+
         private Network network(int n, Key delayKey, Key lossKey) {
             Links links = read(delayKey, text -> models.links(text, n));
-            Loss loss = read(lossKey, FaultNotation::loss);
+            Network lossy = read(lossKey, text -> LinkNotation.losses(text, n));
             Double duplication = read(Key.DUPLICATION, FaultNotation::probability);
             String order = read(Key.ORDER, text -> oneOf(text, "any", "fifo"));
             Capacity capacity = read(Key.BANDWIDTH, FaultNotation::capacity);
             Adversary adversary = read(Key.ADVERSARY, text -> FaultNotation.adversary(text, protocol, n));
             return problems.isEmpty()
-                    ? new Network(links, loss, duplication, capacity, order.equals("fifo"), adversary)
+                    ? new Network(
+                            links,
+                            lossy.loss(),
+                            duplication,
+                            capacity,
+                            order.equals("fifo"),
+                            adversary,
+                            lossy.linkLosses())
                     : null;
         }
 
@@ -236,6 +269,14 @@ public record Parameters(
                 return text;
             }
             throw new IllegalArgumentException("there is no such value");
+        }
+
+        private static int instances(String text) {
+            int count = NamedValues.count(text, 1);
+            if (count > MAX_INSTANCES) {
+                throw new IllegalArgumentException("the limit is " + MAX_INSTANCES);
+            }
+            return count;
         }
 
         private static Load load(String text) {

@@ -22,7 +22,7 @@ public record StoppingRule(double part, double within) {
     private static final Pattern FORM = Pattern.compile("p([0-9]{1,2})\\s+within\\s+([0-9.]+)\\s*%");
 
     static StoppingRule of(String text) {
-        Matcher form = FORM.matcher(text);
+        Matcher form = FORM.matcher(text.replace(',', '.'));
         if (!form.matches() || form.group(1).matches("0+")) {
             throw new IllegalArgumentException("there is no such condition");
         }

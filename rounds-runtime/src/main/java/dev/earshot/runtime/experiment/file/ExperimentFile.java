@@ -2,7 +2,9 @@ package dev.earshot.runtime.experiment.file;
 
 import dev.earshot.runtime.experiment.BadExperimentException;
 import dev.earshot.runtime.experiment.SettingLine;
+import dev.earshot.runtime.text.TextFile;
 import java.io.StringReader;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,11 +24,28 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
  * look like.
  */
 public final class ExperimentFile {
+    private static final int MAX_BYTES = 1_000_000;
+
     private final String name;
     private final List<String> problems = new ArrayList<>();
 
     private ExperimentFile(String name) {
         this.name = name;
+    }
+
+    /**
+     * The entries of a file in any encoding that {@link TextFile} reads.
+     *
+     * @param name what the file is called, for messages
+     * @throws BadExperimentException if the file cannot be read, is larger than 1 MB, or is malformed
+     */
+    public static List<SettingLine> read(Path file, String name) {
+        try {
+            return read(name, TextFile.read(file, MAX_BYTES));
+        } catch (IllegalArgumentException e) {
+            throw new BadExperimentException(
+                    List.of(String.valueOf(e.getMessage()).replace(file.toString(), name)));
+        }
     }
 
     /**
@@ -37,7 +56,7 @@ public final class ExperimentFile {
      */
     public static List<SettingLine> read(String name, String text) {
         ExperimentFile file = new ExperimentFile(name);
-        List<SettingLine> entries = file.entries(file.compose(text));
+        List<SettingLine> entries = file.entries(file.compose(text.replace('\u00A0', ' ')));
         if (!file.problems.isEmpty()) {
             throw new BadExperimentException(file.problems);
         }
@@ -49,7 +68,10 @@ public final class ExperimentFile {
             return new Yaml(new LoaderOptions()).compose(new StringReader(text));
         } catch (MarkedYAMLException e) {
             int line = e.getProblemMark() == null ? 1 : e.getProblemMark().getLine() + 1;
-            throw new BadExperimentException(List.of(name + ":" + line + ": this is no YAML: " + e.getProblem()));
+            throw new BadExperimentException(List.of(name + ":" + line + ": this is no YAML: " + e.getProblem()
+                    + (text.lines().skip(line - 1L).limit(1).anyMatch(one -> one.matches(".*\".*\\\\.*"))
+                            ? "; put a path with backslashes in single quotes"
+                            : "")));
         } catch (YAMLException e) {
             throw new BadExperimentException(List.of(name + ": this is no YAML: " + e.getMessage()));
         }
@@ -82,12 +104,29 @@ public final class ExperimentFile {
         return entries;
     }
 
+    /** In brackets YAML splits {@code uniform(1ms, 9ms)} at its comma, so the halves are joined again. */
+    private void add(List<SettingLine.Value> values, ScalarNode scalar, String comma) {
+        SettingLine.Value value =
+                new SettingLine.Value(where(scalar), scalar.getValue().strip());
+        SettingLine.Value last = values.isEmpty() ? null : values.get(values.size() - 1);
+        if (scalar.isPlain()
+                && last != null
+                && last.text().length() < 1000
+                && last.text().lastIndexOf('(') > last.text().lastIndexOf(')')) {
+            values.set(values.size() - 1, new SettingLine.Value(last.where(), last.text() + comma + value.text()));
+        } else {
+            values.add(value);
+        }
+    }
+
     private List<SettingLine.Value> values(String key, Node node) {
         List<SettingLine.Value> values = new ArrayList<>();
         List<Node> nodes = node instanceof SequenceNode sequence ? sequence.getValue() : List.of(node);
+        int end = 0;
         for (Node one : nodes) {
             if (one instanceof ScalarNode scalar) {
-                values.add(new SettingLine.Value(where(one), scalar.getValue().strip()));
+                add(values, scalar, one.getStartMark().getIndex() == end + 1 ? "," : ", ");
+                end = one.getEndMark().getIndex();
             } else {
                 problems.add(where(one) + ": a value of " + key + " is a word, a number or a text, or a list of such");
             }
