@@ -37,7 +37,7 @@ public final class Recordings {
                     "'" + file + "' is a folder; name a file that verify, explore, sample or run has written");
         }
         try {
-            return ItfFile.parse(file.toString(), Files.readString(place));
+            return ItfFile.read(file.toString(), place);
         } catch (CharacterCodingException e) {
             throw new InputException(
                     "'" + file
@@ -58,6 +58,15 @@ public final class Recordings {
      */
     public static void write(Console console, Path file, Protocol<?> protocol, Trace trace) {
         write(console, file, ItfWriter.write(protocol, trace));
+    }
+
+    /**
+     * The same with {@link ItfWriter#writeTagged}.
+     *
+     * @throws InputException if it cannot be written
+     */
+    public static void writeTagged(Console console, Path file, Protocol<?> protocol, Trace trace) {
+        write(console, file, ItfWriter.writeTagged(protocol, trace));
     }
 
     /**

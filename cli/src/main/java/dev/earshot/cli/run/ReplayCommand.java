@@ -67,6 +67,12 @@ public final class ReplayCommand extends Question {
             description = "Draw the run too, as an SVG picture: a line for each process, an arrow for each message.")
     Path picture;
 
+    @Option(
+            names = "--tagged",
+            paramLabel = "FILE",
+            description = "Write the run again, with the tags that some values need to have a type in Apalache.")
+    Path tagged;
+
     @Mixin
     ClassPathOption classPath;
 
@@ -88,6 +94,9 @@ public final class ReplayCommand extends Question {
         Trace trace = executed(protocol, recording);
         if (picture != null) {
             Recordings.draw(console, picture, protocol, trace);
+        }
+        if (tagged != null) {
+            Recordings.writeTagged(console, tagged, protocol, trace);
         }
         Optional<String> onAkka = place == Place.AKKA ? differenceOnAkka(protocol, trace) : Optional.empty();
         return new ReplayAnswer<>(protocol, file, place, trace, onAkka, recording.firstDifference(trace)).answer();

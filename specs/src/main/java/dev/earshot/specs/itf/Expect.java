@@ -6,9 +6,13 @@ import java.math.BigInteger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Converts JSON values to the expected types, or reports where they do not match. */
 record Expect(String file) {
+    private static final Pattern INTEGER = Pattern.compile("-?[0-9]{1,1000}");
+    private static final Pattern PID = Pattern.compile("p(?:0|[1-9][0-9]{0,8})");
+
     MalformedFileException failed(Json at, String problem) {
         return new MalformedFileException(file, at.at(), problem);
     }
@@ -73,7 +77,7 @@ record Expect(String file) {
         }
         if (json instanceof Json.Record record
                 && record.members().get("#bigint") instanceof Json.Text text
-                && text.value().matches("-?[0-9]{1,1000}")) {
+                && INTEGER.matcher(text.value()).matches()) {
             return new BigInteger(text.value());
         }
         throw instead(json, what + ", an integer such as {\"#bigint\":\"3\"},");
@@ -94,7 +98,7 @@ record Expect(String file) {
     /** A process among n, such as {@code p2}. */
     Pid pid(Json json, int n) {
         String text = string(json, "a process");
-        if (!text.matches("p(0|[1-9][0-9]{0,8})")) {
+        if (!PID.matcher(text).matches()) {
             throw instead(json, "a process such as \"p0\"");
         }
         int index = Integer.parseInt(text.substring(1));

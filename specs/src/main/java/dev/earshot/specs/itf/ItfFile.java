@@ -2,7 +2,6 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
-import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.Moment;
@@ -12,8 +11,11 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * An ITF file that {@link ItfWriter} wrote. It is read in two steps: first the file, which names the algorithm; then,
@@ -44,13 +47,13 @@ public final class ItfFile {
     private final Optional<Json.Record> start;
     private final int first;
     private final Optional<String> violation;
-    private final List<String> variables;
-    private final List<Json.Record> states = new ArrayList<>();
-    private final List<HeardOfSets> rounds = new ArrayList<>();
+    private final RecordedStates states;
 
-    private ItfFile(String name, String text) {
+    /** Reads the text twice, since the states may come before what is needed to read them. */
+    private ItfFile(String name, TraceText text) throws IOException {
         this.expect = new Expect(name);
-        Json.Record file = expect.object(Json.parse(name, text), "an ITF trace");
+        Json.Record file =
+                expect.object(JsonReader.read(name, text.open(), json -> json.without("states")), "an ITF trace");
         Json.Record meta = expect.object(expect.member(file, "#meta"), "the description of the trace");
         if (!meta.members().containsKey("earshot")) {
             throw expect.failed(
@@ -61,11 +64,11 @@ public final class ItfFile {
         Json.Record replay = expect.object(expect.member(meta, "earshot"), "what a replay needs");
         Json version = expect.member(replay, "version");
         int written = expect.integer(version, "a version", 0, Integer.MAX_VALUE);
-        if (written != ItfWriter.VERSION && written != ItfWriter.VERSION_WITH_ALTERED) {
+        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_TAGS) {
             throw expect.failed(
                     version,
                     "version " + version.kind() + " of the format is unknown; this Earshot reads versions "
-                            + ItfWriter.VERSION + " and " + ItfWriter.VERSION_WITH_ALTERED);
+                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_TAGS);
         }
         this.protocol = expect.string(expect.member(replay, "protocol"), "the name of a class");
         this.parameters = parameters(expect.member(replay, "parameters"));
@@ -90,21 +93,40 @@ public final class ItfFile {
         this.violation = Optional.ofNullable(replay.members().get("violation"))
                 .map(it ->
                         expect.string(expect.member(expect.object(it, "a violation"), "claim"), "the name of a claim"));
-        this.variables = variables(expect.member(file, "vars"));
-        readStates(expect.member(file, "states"));
+        this.states = new RecordedStates(
+                expect,
+                inputs.size(),
+                first,
+                variables(expect.member(file, "vars")),
+                written == ItfWriter.VERSION_WITH_TAGS ? VarTypes::withoutTags : UnaryOperator.identity());
+        expect.array(expect.member(file, "states"), "the states");
+        if (JsonReader.read(name, text.open(), json -> json.each("states", states::add)) == 0) {
+            throw expect.failed(
+                    expect.member(file, "states"), "there are no states; expected at least the initial one");
+        }
     }
 
     /**
-     * Reads a file.
+     * Reads a file, within the limits of docs/limits.md.
      *
      * @throws MalformedFileException if it is not what {@link ItfWriter} writes
      */
     public static ItfFile read(Path file) throws IOException {
         try {
-            return new ItfFile(file.toString(), Files.readString(file));
+            return read(file.toString(), file);
         } catch (CharacterCodingException e) {
             throw new MalformedFileException(file.toString(), new Json.At(1, 1), "the file is not text in UTF-8");
         }
+    }
+
+    /**
+     * Reads a file that has another name in messages.
+     *
+     * @throws CharacterCodingException if it is not text in UTF-8 or UTF-16
+     * @throws MalformedFileException if it is not what {@link ItfWriter} writes
+     */
+    public static ItfFile read(String name, Path file) throws IOException {
+        return new ItfFile(name, TraceText.of(name, file));
     }
 
     /**
@@ -114,7 +136,11 @@ public final class ItfFile {
      * @throws MalformedFileException if it is not what {@link ItfWriter} writes
      */
     public static ItfFile parse(String name, String text) {
-        return new ItfFile(name, text);
+        try {
+            return new ItfFile(name, () -> new StringReader(text));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private Map<String, Integer> parameters(Json json) {
@@ -146,41 +172,6 @@ public final class ItfFile {
                             + " first, and the state fields after them");
         }
         return names;
-    }
-
-    private void readStates(Json json) {
-        List<Json> given = expect.array(json, "the states");
-        if (given.isEmpty()) {
-            throw expect.failed(json, "there are no states; expected at least the initial one");
-        }
-        for (int i = 0; i < given.size(); i++) {
-            Json.Record state = expect.object(given.get(i), "a state");
-            variables.forEach(variable -> expect.member(state, variable));
-            int round = expect.integer(expect.member(state, "round"), "a round", 0, Integer.MAX_VALUE);
-            if (round != first + i) {
-                throw expect.failed(
-                        expect.member(state, "round"),
-                        "state " + i + " is of round " + round + "; expected round " + (first + i));
-            }
-            Map<Pid, Json> heard = expect.map(expect.member(state, "ho"), inputs.size());
-            if (!heard.isEmpty()) {
-                rounds.add(heardOf(expect.member(state, "ho"), heard));
-            } else if (i + 1 < given.size()) {
-                throw expect.failed(
-                        expect.member(state, "ho"),
-                        "round " + round + " has no heard-of sets; only the last state may have none");
-            }
-            states.add(state);
-        }
-    }
-
-    private HeardOfSets heardOf(Json at, Map<Pid, Json> heard) {
-        expect.allOf(at, heard, inputs.size());
-        List<PidSet> sets = new ArrayList<>();
-        for (int p = 0; p < inputs.size(); p++) {
-            sets.add(expect.pidSet(heard.get(Pid.of(p)), inputs.size()));
-        }
-        return HeardOfSets.of(sets);
     }
 
     /** The name of the algorithm's class. */
@@ -226,11 +217,11 @@ public final class ItfFile {
                 throw expect.failed(input, e.getMessage());
             }
         }
-        checkPhases(algorithm);
+        states.checkPhases(algorithm);
         Optional<Moment> moment = start.map(it -> moment(it, algorithm));
         Schedule schedule =
                 new Schedule(protocol, parameters, values, coordinators, coins, transmitted(algorithm), moment);
-        return new Recording(schedule, violation, recordedFields(), recordedStates());
+        return new Recording(schedule, violation, states.fields(), states.values());
     }
 
     private Object input(Json json, Protocol<?> algorithm) {
@@ -243,6 +234,7 @@ public final class ItfFile {
 
     /** The heard-of sets of the rounds with the messages that arrived altered, which are of the rounds' types. */
     private List<HeardOfSets> transmitted(Protocol<?> algorithm) {
+        List<HeardOfSets> rounds = states.rounds();
         if (altered.isEmpty()) {
             return rounds;
         }
@@ -271,21 +263,6 @@ public final class ItfFile {
         return sets;
     }
 
-    private void checkPhases(Protocol<?> algorithm) {
-        int perPhase = algorithm.rounds().size();
-        for (int i = 0; i < states.size(); i++) {
-            Json json = expect.member(states.get(i), "phase");
-            int phase = expect.integer(json, "a phase", 0, Integer.MAX_VALUE);
-            int expected = (first + i) / perPhase;
-            if (phase != expected) {
-                throw expect.failed(
-                        json,
-                        "state " + i + " is of phase " + phase + "; expected phase " + expected
-                                + ", because a phase of " + algorithm.name() + " has " + perPhase + " rounds");
-            }
-        }
-    }
-
     private Moment moment(Json.Record json, Protocol<?> algorithm) {
         return new Moment(
                 first,
@@ -311,29 +288,5 @@ public final class ItfFile {
             values.forEach((pid, value) -> processes.get(pid.index()).add(decoding.value(value, type)));
         }
         return processes;
-    }
-
-    private List<String> recordedFields() {
-        return variables.subList(ItfWriter.RESERVED.size(), variables.size());
-    }
-
-    private List<List<List<String>>> recordedStates() {
-        if (recordedFields().isEmpty()) {
-            return List.of();
-        }
-        List<List<List<String>>> recorded = new ArrayList<>();
-        for (Json.Record state : states) {
-            List<List<String>> processes = new ArrayList<>();
-            for (int p = 0; p < n(); p++) {
-                processes.add(new ArrayList<>());
-            }
-            for (String field : recordedFields()) {
-                Map<Pid, Json> values = expect.map(expect.member(state, field), n());
-                expect.allOf(expect.member(state, field), values, n());
-                values.forEach((pid, value) -> processes.get(pid.index()).add(Encoding.canonical(value)));
-            }
-            recorded.add(processes);
-        }
-        return recorded;
     }
 }

@@ -8,7 +8,9 @@ import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.specs.types.Scope;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -26,7 +30,7 @@ import java.util.stream.IntStream;
  * sets of round i, the round that starts there; as in claims. After the last round, {@code ho} is the empty map. If the
  * run starts in round k, state i is the state at the start of round k + i. The state fields of the processes are maps
  * from processes; a field that is called {@code round}, {@code phase} or {@code ho} has an underscore added. Whatever
- * else a replay needs is in {@code #meta.earshot}.
+ * else a replay needs is in {@code #meta.earshot}, and {@code #meta.varTypes} has the type of each variable.
  *
  * <p>Source of the format: Apalache, "ADR-015: Informal Trace Format in JSON".
  */
@@ -37,18 +41,30 @@ public final class ItfWriter {
     /** The version for runs with altered messages, which a reader of the first version would replay unaltered. */
     public static final int VERSION_WITH_ALTERED = 2;
 
+    /** The version for runs with the tags of {@link #writeTagged}. They may have altered messages too. */
+    public static final int VERSION_WITH_TAGS = 3;
+
     static final List<String> RESERVED = List.of("round", "phase", "ho");
 
     private ItfWriter() {}
 
     /** The trace of the algorithm with its states, as text. */
     public static String write(Protocol<?> protocol, Trace trace) {
-        return text(protocol, trace.schedule(), trace.fields(), trace.states(), trace.violation());
+        return text(protocol, trace.schedule(), trace.fields(), trace.states(), trace.violation(), false);
+    }
+
+    /**
+     * The trace with every value of the type that {@code varTypes} gives it. Apalache has no type for null among other
+     * values, or for enum constants among records, so these values get a tag. {@link #write} leaves them as they are,
+     * and lists their variables in {@code #meta.untagged}.
+     */
+    public static String writeTagged(Protocol<?> protocol, Trace trace) {
+        return text(protocol, trace.schedule(), trace.fields(), trace.states(), trace.violation(), true);
     }
 
     /** The schedule of the algorithm without states, as text. */
     public static String write(Protocol<?> protocol, Schedule schedule) {
-        return text(protocol, schedule, List.of(), List.of(), Optional.empty());
+        return text(protocol, schedule, List.of(), List.of(), Optional.empty(), false);
     }
 
     /** Writes the trace to a file, replacing its contents. */
@@ -66,28 +82,60 @@ public final class ItfWriter {
             Schedule schedule,
             List<String> fields,
             List<List<List<Object>>> states,
-            Optional<Violation> violation) {
+            Optional<Violation> violation,
+            boolean tagged) {
         int perPhase = protocol.rounds().size();
         List<String> variables = variables(fields);
         Map<String, Json> file = new LinkedHashMap<>();
-        file.put("#meta", meta(protocol, schedule, violation));
+        List<VarTypes.Field> types = fields.isEmpty() ? List.of() : types(protocol, schedule, states, tagged);
+        file.put("#meta", meta(protocol, schedule, violation, variables, types, tagged));
         file.put("vars", Json.array(variables.stream().map(Json::text).toList()));
-        List<Json> written = new ArrayList<>();
         int first = schedule.start().map(Moment::round).orElse(0);
         int count = states.isEmpty() ? schedule.rounds().size() + 1 : states.size();
-        for (int i = 0; i < count; i++) {
+        IntFunction<Json> written = i -> {
             Map<String, Json> state = new LinkedHashMap<>();
             state.put("#meta", Json.record("index", Json.number(i)));
             state.put("round", Encoding.of(first + i));
             state.put("phase", Encoding.of((first + i) / perPhase));
             state.put("ho", heardOf(schedule, i));
             if (!states.isEmpty()) {
-                state.putAll(fields(variables, states.get(i)));
+                state.putAll(fields(
+                        variables,
+                        states.get(i),
+                        (field, json) -> types.get(field).tagging().apply(json)));
             }
-            written.add(Json.record(state));
-        }
-        file.put("states", Json.array(written));
+            return Json.record(state);
+        };
+        file.put("states", Json.lazyArray(count, written));
         return Json.record(file).indented(3) + "\n";
+    }
+
+    private static List<VarTypes.Field> types(
+            Protocol<?> protocol, Schedule schedule, List<List<List<Object>>> states, boolean tagged) {
+        Scope scope = Scope.of(protocol.type());
+        VarTypes typing = new VarTypes(scope.input(), schedule.inputs(), tagged);
+        List<VarTypes.Field> types = new ArrayList<>();
+        for (Field field : protocol.fields().fields()) {
+            types.add(typing.field(scope.field(field), valuesOf(types.size(), states)));
+        }
+        return types;
+    }
+
+    private static List<Object> valuesOf(int field, List<List<List<Object>>> states) {
+        return states.stream()
+                .flatMap(List::stream)
+                .map(process -> process.get(field))
+                .toList();
+    }
+
+    private static Json varTypes(List<String> variables, List<VarTypes.Field> fields) {
+        List<String> types = new ArrayList<>(List.of("Int", "Int", "Str -> Set(Str)"));
+        fields.forEach(type -> types.add("Str -> " + type.type()));
+        Map<String, Json> named = new LinkedHashMap<>();
+        for (int i = 0; i < variables.size(); i++) {
+            named.put(variables.get(i), Json.text(types.get(i)));
+        }
+        return Json.record(named);
     }
 
     /** The variables of a file: round, phase, heard-of sets, and the state fields, all with different names. */
@@ -104,13 +152,17 @@ public final class ItfWriter {
     }
 
     /** The state fields as maps from processes. */
-    private static Map<String, Json> fields(List<String> variables, List<List<Object>> processes) {
+    private static Map<String, Json> fields(
+            List<String> variables, List<List<Object>> processes, BiFunction<Integer, Json, Json> tagging) {
         Map<String, Json> maps = new LinkedHashMap<>();
         for (int field = RESERVED.size(); field < variables.size(); field++) {
             int index = field - RESERVED.size();
             maps.put(
                     variables.get(field),
-                    map(processes.size(), p -> Encoding.of(processes.get(p).get(index))));
+                    map(
+                            processes.size(),
+                            p -> tagging.apply(
+                                    index, Encoding.of(processes.get(p).get(index)))));
         }
         return maps;
     }
@@ -131,10 +183,22 @@ public final class ItfWriter {
                         .toList()));
     }
 
-    private static Json meta(Protocol<?> protocol, Schedule schedule, Optional<Violation> violation) {
+    private static Json meta(
+            Protocol<?> protocol,
+            Schedule schedule,
+            Optional<Violation> violation,
+            List<String> variables,
+            List<VarTypes.Field> types,
+            boolean tagged) {
+        List<Json> unions = IntStream.range(0, types.size())
+                .filter(field -> types.get(field).needsTags())
+                .mapToObj(field -> Json.text(variables.get(RESERVED.size() + field)))
+                .toList();
+        boolean tags = tagged && !unions.isEmpty();
         Map<String, Json> replay = new LinkedHashMap<>();
         List<Json> altered = altered(schedule);
-        replay.put("version", Json.number(altered.isEmpty() ? VERSION : VERSION_WITH_ALTERED));
+        replay.put(
+                "version", Json.number(tags ? VERSION_WITH_TAGS : altered.isEmpty() ? VERSION : VERSION_WITH_ALTERED));
         replay.put("protocol", Json.text(schedule.protocol()));
         Map<String, Json> parameters = new LinkedHashMap<>();
         schedule.parameters().forEach((name, value) -> parameters.put(name, Json.number(value)));
@@ -161,6 +225,10 @@ public final class ItfWriter {
                 Json.text("a lock-step run of " + schedule.protocol() + " among " + schedule.n()
                         + ", written by Earshot"));
         meta.put("earshot", Json.record(replay));
+        meta.put("varTypes", varTypes(variables, types));
+        if (!tagged && !unions.isEmpty()) {
+            meta.put("untagged", Json.array(unions));
+        }
         return Json.record(meta);
     }
 
@@ -169,8 +237,8 @@ public final class ItfWriter {
         Map<String, Json> members = new LinkedHashMap<>();
         members.put("round", Json.number(moment.round()));
         members.put("alive", Encoding.set(moment.alive()));
-        members.put("initial", Json.record(fields(variables, moment.initial())));
-        members.put("now", Json.record(fields(variables, moment.now())));
+        members.put("initial", Json.record(fields(variables, moment.initial(), (field, json) -> json)));
+        members.put("now", Json.record(fields(variables, moment.now(), (field, json) -> json)));
         return Json.record(members);
     }
 

@@ -1,21 +1,17 @@
 package dev.earshot.specs.itf;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.io.JsonEOFException;
 import java.io.IOException;
+import java.io.StringReader;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /** A JSON value that remembers where it was read, so that errors can say so. */
 sealed interface Json {
@@ -58,6 +54,23 @@ sealed interface Json {
         return new Array(List.copyOf(items), At.NOWHERE);
     }
 
+    /** An array whose items are made when they are written, so that only one is in memory. */
+    static Json lazyArray(int size, IntFunction<Json> item) {
+        return new Array(
+                new AbstractList<>() {
+                    @Override
+                    public Json get(int index) {
+                        return item.apply(index);
+                    }
+
+                    @Override
+                    public int size() {
+                        return size;
+                    }
+                },
+                At.NOWHERE);
+    }
+
     static Json record(String name, Json value) {
         return new Record(Map.of(name, value), At.NOWHERE);
     }
@@ -89,74 +102,17 @@ sealed interface Json {
      * @throws MalformedFileException if it is not JSON, or has numbers with a fraction
      */
     static Json parse(String file, String text) {
-        JsonFactory factory = JsonFactory.builder()
-                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                .build();
-        try (JsonParser parser = factory.createParser(text)) {
-            if (parser.nextToken() == null) {
-                throw new MalformedFileException(file, new At(1, 1), "the file is empty; expected a JSON object");
-            }
-            Json value = value(file, parser);
-            if (parser.nextToken() != null) {
-                throw new MalformedFileException(file, at(parser), "more text after the end of the JSON object");
-            }
-            return value;
-        } catch (JsonEOFException e) {
-            throw new MalformedFileException(
-                    file, at(e.getLocation()), "the file ends in the middle of a value; it was cut off");
-        } catch (JsonProcessingException e) {
-            String problem = e.getOriginalMessage().lines().findFirst().orElse("");
-            throw new MalformedFileException(file, at(e.getLocation()), "not JSON: " + problem);
+        try {
+            return JsonReader.read(file, new StringReader(text), JsonReader::value);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static At at(JsonLocation location) {
-        return location == null ? new At(1, 1) : new At(location.getLineNr(), location.getColumnNr());
-    }
-
-    private static At at(JsonParser parser) {
-        return at(parser.currentTokenLocation());
-    }
-
-    private static Json value(String file, JsonParser parser) throws IOException {
-        At at = at(parser);
-        switch (parser.currentToken()) {
-            case VALUE_STRING:
-                return new Text(parser.getText(), at);
-            case VALUE_NUMBER_INT:
-                return new Int(parser.getBigIntegerValue(), at);
-            case VALUE_TRUE:
-                return new Bool(true, at);
-            case VALUE_FALSE:
-                return new Bool(false, at);
-            case VALUE_NULL:
-                return new Null(at);
-            case START_ARRAY:
-                List<Json> items = new ArrayList<>();
-                while (parser.nextToken() != JsonToken.END_ARRAY) {
-                    items.add(value(file, parser));
-                }
-                return new Array(List.copyOf(items), at);
-            case START_OBJECT:
-                Map<String, Json> members = new LinkedHashMap<>();
-                while (parser.nextToken() != JsonToken.END_OBJECT) {
-                    String name = parser.currentName();
-                    parser.nextToken();
-                    members.put(name, value(file, parser));
-                }
-                return new Record(members, at);
-            default:
-                throw new MalformedFileException(
-                        file, at, "the number " + parser.getText() + " has a fraction; expected an integer");
         }
     }
 
     /** The value on one line, without blanks. */
     default String compact() {
         StringWriter text = new StringWriter();
-        try (JsonGenerator generator = new JsonFactory().createGenerator(text)) {
+        try (JsonGenerator generator = JsonReader.FACTORY.createGenerator(text)) {
             write(generator);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

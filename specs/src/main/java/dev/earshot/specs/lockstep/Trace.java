@@ -182,16 +182,17 @@ public record Trace(
     }
 
     private static String laidOut(List<List<String>> rows) {
+        int[] widths = new int[rows.get(0).size()];
+        for (List<String> row : rows) {
+            Arrays.setAll(
+                    widths, column -> Math.max(widths[column], row.get(column).length()));
+        }
         StringBuilder text = new StringBuilder();
         for (List<String> row : rows) {
             StringJoiner line = new StringJoiner(" |  ", "  ", "");
             for (int column = 0; column < row.size(); column++) {
-                int wanted = column;
-                int width = rows.stream()
-                        .mapToInt(other -> other.get(wanted).length())
-                        .max()
-                        .orElse(0);
-                line.add(row.get(column) + " ".repeat(width - row.get(column).length()));
+                line.add(row.get(column)
+                        + " ".repeat(widths[column] - row.get(column).length()));
             }
             text.append(line.toString().stripTrailing()).append('\n');
         }

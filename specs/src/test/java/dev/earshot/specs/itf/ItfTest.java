@@ -59,6 +59,15 @@ class ItfTest {
                       "inputs": [{"#bigint":"1"},{"#bigint":"0"}],
                       "coordinators": ["p1"],
                       "coins": []
+                    },
+                    "varTypes": {
+                      "round": "Int",
+                      "phase": "Int",
+                      "ho": "Str -> Set(Str)",
+                      "x": "Str -> Int",
+                      "vote": "Str -> None(UNIT) | Some(Int)",
+                      "decided": "Str -> Bool",
+                      "decision": "Str -> None(UNIT) | non_null(Int)"
                     }
                   },
                   "vars": ["round","phase","ho","x","vote","decided","decision"],

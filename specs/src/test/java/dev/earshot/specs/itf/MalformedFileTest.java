@@ -39,26 +39,26 @@ class MalformedFileTest {
                 wrong(
                         "'phase': {'#bigint':'1'}",
                         "'phase': {'#bigint':'0'}",
-                        "40:16: state 2 is of phase 0; expected phase"
+                        "49:16: state 2 is of phase 0; expected phase"
                                 + " 1, because a phase of ToyBenOr has 2 rounds"),
                 wrong(
                         "'states': [",
                         "'states': [], 'was': [",
-                        "16:13: there are no states; expected at least the initial" + " one"),
+                        "25:13: there are no states; expected at least the initial" + " one"),
                 wrong(
                         "'ho': {'#map':[['p0',{'#set':['p0','p1']}]",
                         "'ho': {'#map':[]}, 'was': {'#map':[['p0',false]",
-                        "21:13: round 0 has no heard-of sets; only the last state may have none"),
+                        "30:13: round 0 has no heard-of sets; only the last state may have none"),
                 wrong(
                         "'x': {'#map':[['p0',true],",
                         "'x': {'#map':[",
-                        "22:12: the map has no value for p0; expected one"
+                        "31:12: the map has no value for p0; expected one"
                                 + " for each of the 3 processes that have inputs"),
-                wrong("'x': {'#map':[['p0',true],", "'y': {'#map':[['p0',true],", "17:5: the object has no member 'x'"),
+                wrong("'x': {'#map':[['p0',true],", "'y': {'#map':[['p0',true],", "26:5: the object has no member 'x'"),
                 wrong(
                         "'version': 1",
-                        "'version': 3",
-                        "7:18: version 3 of the format is unknown; this Earshot reads versions 1 and 2"),
+                        "'version': 4",
+                        "7:18: version 4 of the format is unknown; this Earshot reads versions 1 to 3"),
                 wrong(
                         "'earshot'",
                         "'other'",
@@ -86,11 +86,11 @@ class MalformedFileTest {
                 wrong(
                         "'inputs': [true,false,false]",
                         "'inputs': [true,false]",
-                        "21:84: p2 is not among the 2 processes; expected p0 to p1"),
+                        "30:84: p2 is not among the 2 processes; expected p0 to p1"),
                 wrong(
                         "'inputs': [true,false,false]",
                         "'inputs': [true,false,false,true]",
-                        "21:13: the map has no value for p3; expected one for each of the 4 processes that have inputs"),
+                        "30:13: the map has no value for p3; expected one for each of the 4 processes that have inputs"),
                 wrong(
                         "'coordinators': []",
                         "'coordinators': ['p3']",
@@ -107,39 +107,39 @@ class MalformedFileTest {
                 wrong(
                         "['round','phase','ho',",
                         "['phase','ho',",
-                        "15:11: the variables are [phase, ho, x, vote, decided, decision]; expected [round, phase, ho] first, and the state fields after them"),
+                        "24:11: the variables are [phase, ho, x, vote, decided, decision]; expected [round, phase, ho] first, and the state fields after them"),
                 wrong(
                         "'round': {'#bigint':'1'}",
                         "'round': {'#bigint':'2'}",
-                        "29:16: state 1 is of round 2; expected round 1"),
+                        "38:16: state 1 is of round 2; expected round 1"),
                 wrong(
                         "'round': {'#bigint':'1'}",
                         "'round': '1'",
-                        "29:16: '1' where a round, an integer such as {'#bigint':'3'}, was expected"),
+                        "38:16: '1' where a round, an integer such as {'#bigint':'3'}, was expected"),
                 wrong(
                         "'ho': {'#map':[['p0',{'#set':['p0','p1']}]",
                         "'ho': {'#map':[['p0',{'#set':['p0','p7']}]",
-                        "21:42: p7 is not among the 3 processes; expected p0 to p2"),
+                        "30:42: p7 is not among the 3 processes; expected p0 to p2"),
                 wrong(
                         "'ho': {'#map':[['p0',{'#set':['p0','p1']}]",
                         "'ho': {'#map':[['p0',{'#set':['p0','p0']}]",
-                        "21:42: p0 is in the set twice"),
+                        "30:42: p0 is in the set twice"),
                 wrong(
                         "'ho': {'#map':[['p0',{'#set':['p0','p1']}]",
                         "'ho': {'#map':[['p0',['p0','p1']]",
-                        "21:28: an array where a set of processes such as {'#set':['p0']} was expected"),
+                        "30:28: an array where a set of processes such as {'#set':['p0']} was expected"),
                 wrong(
                         "'ho': {'#map':[['p0',{'#set':['p0','p1']}],",
                         "'ho': {'#map':[",
-                        "21:13: the map has no value for p0; expected one for each of the 3 processes that have inputs"),
+                        "30:13: the map has no value for p0; expected one for each of the 3 processes that have inputs"),
                 wrong(
                         "'ho': {'#map':[['p0',{'#set':['p0','p1']}]",
                         "'ho': {'#map':[['p1',{'#set':['p0','p1']}]",
-                        "21:51: p1 is in the map twice"),
+                        "30:51: p1 is in the map twice"),
                 wrong(
                         "'ho': {'#map':[['p0',{'#set':['p0','p1']}]",
                         "'ho': {'#map':[['p0']",
-                        "21:22: an array of 1 where a process with its value was expected"));
+                        "30:22: an array of 1 where a process with its value was expected"));
     }
 
     @ParameterizedTest
