@@ -3,12 +3,20 @@ package dev.earshot.runtime.plot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.runtime.plot.Plot.Point;
+import java.awt.geom.Rectangle2D;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Document;
+import org.w3c.dom.Element;
+import org.w3c.dom.NodeList;
 
 class PlotTest {
     private static Document parsed(String svg) throws Exception {
@@ -82,5 +90,67 @@ class PlotTest {
 
         parsed(svg);
         assertThat(svg).contains("nothing was measured");
+    }
+
+    private static List<Element> texts(String svg) throws Exception {
+        NodeList all = parsed(svg).getElementsByTagName("text");
+        return IntStream.range(0, all.getLength())
+                .mapToObj(i -> (Element) all.item(i))
+                .toList();
+    }
+
+    @Test
+    void many_lines_are_split_into_panels_with_the_same_axes() throws Exception {
+        Plot plot = new Plot("t", "across", "up");
+        for (int i = 0; i < 11; i++) {
+            plot.line("line " + i, List.of(new Point(1, 10 * i)));
+        }
+
+        List<String> texts =
+                texts(plot.svg()).stream().map(Element::getTextContent).toList();
+
+        assertThat(texts).filteredOn("across"::equals).hasSize(3);
+        assertThat(texts).filteredOn("100"::equals).hasSize(3);
+        assertThat(texts).filteredOn(text -> text.startsWith("line ")).hasSize(11);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 12, 70})
+    void long_texts_are_whole_and_inside_the_picture_and_do_not_overlap(int categories) throws Exception {
+        String words = "backoff(100ms, factor 2, cap 2s) ".repeat(4);
+        String svg = new Plot("Title " + words + "· " + "W".repeat(90), words, words)
+                .over(Collections.nCopies(categories, "backoff(100ms, factor 2, cap 2s)"))
+                .line(words, words, List.of(new Point(0, 1e-5), new Point(0, Double.POSITIVE_INFINITY)))
+                .line(words, "short", List.of(new Point(0, 2e-5)))
+                .svg();
+
+        Element root = parsed(svg).getDocumentElement();
+        Rectangle2D picture = new Rectangle2D.Double(0, 0, number(root, "width"), number(root, "height"));
+        List<Rectangle2D> boxes = new ArrayList<>();
+        StringBuilder all = new StringBuilder();
+        for (Element text : texts(svg)) {
+            Rectangle2D box = box(text);
+            assertThat(picture.contains(box)).as(text.getTextContent()).isTrue();
+            assertThat(boxes).as(text.getTextContent()).noneMatch(box::intersects);
+            boxes.add(box);
+            all.append(text.getTextContent().replace(" ", ""));
+        }
+        assertThat(all.toString().split("backoff\\(100ms,factor2,cap2s\\)", -1)).hasSize(5 * 4 + categories + 1);
+        assertThat(all).contains("W".repeat(90));
+    }
+
+    private static double number(Element element, String attribute) {
+        return Double.parseDouble(element.getAttribute(attribute));
+    }
+
+    private static Rectangle2D box(Element text) {
+        double size = text.hasAttribute("font-size") ? number(text, "font-size") : Labels.SIZE;
+        double width = Labels.width(text.getTextContent(), size) * (text.hasAttribute("font-weight") ? Labels.BOLD : 1);
+        double before = width * List.of("start", "middle", "end").indexOf(text.getAttribute("text-anchor")) / 2;
+        double x = number(text, "x");
+        double y = number(text, "y");
+        return text.hasAttribute("transform")
+                ? new Rectangle2D.Double(x - 0.8 * size, y + before - width, size, width)
+                : new Rectangle2D.Double(x - before, y - 0.8 * size, width, size);
     }
 }

@@ -27,6 +27,10 @@ final class Plots {
     /** Lines that go into one plot, by what the plot is for and what the line is for. */
     private final Map<String, Map<String, List<SettingSummary>>> facets = new LinkedHashMap<>();
 
+    /** The keys by which the lines of a plot are split into panels, and those that tell the lines of a panel apart. */
+    private final List<Key> panelKeys;
+
+    private final List<Key> lineKeys;
     private final boolean numeric;
     private final List<String> xs;
     private final Map<String, String> plots = new LinkedHashMap<>();
@@ -41,6 +45,12 @@ final class Plots {
         while (lines(others.subList(split, others.size())) > Plot.MOST_SERIES) {
             split++;
         }
+        int inner = split;
+        while (inner < others.size() - 1 && lines(others.subList(inner, others.size())) > Plot.PANEL_SERIES) {
+            inner++;
+        }
+        this.panelKeys = others.subList(split, inner);
+        this.lineKeys = others.subList(inner, others.size());
         for (SettingSummary setting : summary.settings()) {
             facets.computeIfAbsent(label(setting, others.subList(0, split)), key -> new LinkedHashMap<>())
                     .computeIfAbsent(label(setting, others.subList(split, others.size())), key -> new ArrayList<>())
@@ -171,7 +181,9 @@ final class Plots {
         } else if (spread(lines, figure) > 30) {
             plot.logarithmicY();
         }
-        lines.forEach((name, settings) -> plot.line(name, points(settings, figure)));
+        for (List<SettingSummary> line : lines.values()) {
+            plot.line(label(line.get(0), panelKeys), label(line.get(0), lineKeys), points(line, figure));
+        }
         plots.put(file, plot.svg());
     }
 

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -120,38 +119,51 @@ final class ReportPage {
                 .forEach(setting -> groups.computeIfAbsent(Plots.label(setting, others), key -> new ArrayList<>())
                         .add(setting));
         out.append("<h2>Fastest ").append(text(experiment.x().word())).append("</h2>\n");
-        open("setting", "fastest " + experiment.x().word(), "median latency, ms", "as fast within the intervals");
+        paragraph(
+                "Only settings that decided at least " + Fastest.DECIDED_PERCENT + " % of their instances are compared."
+                        + " The share that a setting decided is in parentheses.",
+                "muted");
+        out.append("<div class=\"wrapped\">");
+        open(
+                "setting",
+                "fastest " + experiment.x().word(),
+                "decided",
+                "median latency, ms",
+                "as fast within the intervals",
+                "left out");
         groups.forEach((name, settings) -> {
-            SettingSummary best = settings.get(0);
-            for (SettingSummary setting : settings) {
-                best = median(setting) < median(best) ? setting : best;
-            }
-            Optional<Interval> interval = best.quantile(Metric.LATENCY, 0.5);
-            double high = interval.map(Interval::high).orElse(Double.POSITIVE_INFINITY);
-            SettingSummary chosen = best;
-            String rivals = String.join(
-                    ", ",
-                    settings.stream()
-                            .filter(setting -> setting != chosen)
-                            .filter(setting -> setting.quantile(Metric.LATENCY, 0.5)
-                                            .map(Interval::low)
-                                            .orElse(Double.POSITIVE_INFINITY)
-                                    <= high)
-                            .map(setting -> setting.setting().texts().get(experiment.x()))
-                            .toList());
+            Fastest fastest = Fastest.of(settings);
             row(
                     name.isEmpty() ? "all" : name,
-                    Double.isInfinite(median(best))
-                            ? "none decides half of the time"
-                            : best.setting().texts().get(experiment.x()),
-                    interval.map(ReportPage::millis).orElse(""),
-                    Double.isInfinite(median(best)) ? "" : rivals.isEmpty() ? "none" : rivals);
+                    fastest.best().map(this::valueOfX).orElse("none decides"),
+                    fastest.best().map(ReportPage::share).orElse(""),
+                    fastest.best().map(Fastest::latency).map(ReportPage::millis).orElse(""),
+                    fastest.best().isEmpty() ? "" : withShares(fastest.rivals()),
+                    withShares(fastest.leftOut()));
         });
         close();
+        out.append("</div>\n");
+    }
+
+    private String valueOfX(SettingSummary setting) {
+        return setting.setting().texts().get(experiment.x());
+    }
+
+    private String withShares(List<SettingSummary> settings) {
+        return settings.isEmpty()
+                ? "none"
+                : settings.stream()
+                        .map(setting -> valueOfX(setting) + " (" + share(setting) + ")")
+                        .collect(Collectors.joining(", "));
+    }
+
+    /** Rounded down, so that 100 % means all. */
+    private static String share(SettingSummary setting) {
+        return number(Math.floor(1000 * setting.sum(Metric.DECIDED) / Math.max(1, setting.instances())) / 10) + " %";
     }
 
     private static double median(SettingSummary setting) {
-        return setting.quantile(Metric.LATENCY, 0.5).map(Interval::estimate).orElse(Double.POSITIVE_INFINITY);
+        return Fastest.latency(setting).estimate();
     }
 
     private void plots() {

@@ -10,9 +10,12 @@ import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Toys;
 import dev.earshot.runtime.experiment.run.ExperimentRunner;
 import dev.earshot.runtime.experiment.run.Metric;
+import dev.earshot.runtime.experiment.run.Rows;
+import dev.earshot.runtime.experiment.run.Run;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +65,48 @@ class ExperimentReportTest {
                 .doesNotContain("<script", "NaN", "url(")
                 .doesNotContainPattern("(src|href)=\"(?!data:)");
         assertThat(folder.resolve("plots/latency.svg")).exists();
+    }
+
+    /** Twenty runs of each setting, with its latency in ms and the number of runs that decide. */
+    private String page(String text, int[] millis, int[] deciding) throws Exception {
+        Experiment experiment = Toys.read("protocol: ToyOneThirdRule\nn: 3\nrepetitions: 20\n" + text);
+        List<Run> runs = new ArrayList<>();
+        for (int setting = 0; setting < experiment.settings().size(); setting++) {
+            for (int i = 0; i < 20; i++) {
+                boolean decides = i < deciding[setting % deciding.length];
+                List<String> row = new ArrayList<>(List.of("" + setting, "" + i, "0"));
+                Key.words().forEach(word -> row.add(""));
+                for (Metric metric : Metric.values()) {
+                    String latency = decides ? millis[setting % millis.length] + "000000" : "inf";
+                    row.add(metric == Metric.LATENCY ? latency : metric == Metric.DECIDED && decides ? "1" : "0");
+                }
+                runs.add(Rows.run(String.join(",", row)).orElseThrow());
+            }
+        }
+        ExperimentReport.write(Summary.of(experiment, runs), folder, Map.of());
+        return Files.readString(folder.resolve("report.html")).replace("</td><td>", " | ");
+    }
+
+    @Test
+    void the_fastest_timeout_is_one_that_decides() throws Exception {
+        String timeouts = "timeout: [10ms, 20ms, 30ms, 40ms]\n";
+        int[] millis = {5, 8, 8, 9};
+
+        assertThat(page(timeouts, millis, new int[] {13, 20, 20, 20}))
+                .contains("all | 20ms | 100 % | 8 [8, 8] | 30ms (100 %) | 10ms (65 %)<");
+        assertThat(page(timeouts, millis, new int[] {13, 19, 0, 0}))
+                .contains("all | none decides |  |  |  | 10ms (65 %), 20ms (95 %), 30ms (0 %), 40ms (0 %)<");
+    }
+
+    @Test
+    void eight_lines_are_two_panels_named_by_the_first_key() throws Exception {
+        String grid = "loss: [0, 0.1]\ndelay: [1ms, 2ms]\ncrash: [none, p0]\ntimeout: [10ms, 20ms, 30ms]\n";
+        page(grid, new int[] {5}, new int[] {20});
+
+        assertThat(Files.readString(folder.resolve("plots/latency.svg")))
+                .containsOnlyOnce(">delay=1ms<")
+                .containsOnlyOnce(">delay=2ms<")
+                .contains(">loss=0.1, crash=p0<");
     }
 
     @Test
