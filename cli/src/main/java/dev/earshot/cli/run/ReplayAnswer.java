@@ -36,7 +36,8 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         boolean refuted = refutation().map(Refutation::isFromInitialState).orElse(false);
         boolean open = refutation().isPresent() || fromRecord.isPresent() || onAkka.isPresent();
         Exit exit = refuted ? Exit.REFUTED : open ? Exit.UNDECIDED : Exit.HOLDS;
-        return new Answer(exit, text(), data(), summary(refuted));
+        String table = trace.table();
+        return new Answer(exit, text(table), data(table), summary(refuted));
     }
 
     /** A refutation counts on another engine only if that engine did the same as lock-step. */
@@ -54,11 +55,11 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         return trace.schedule().rounds().size();
     }
 
-    private String text() {
+    private String text(String table) {
         StringBuilder text = new StringBuilder();
         text.append(refutation()
                 .map(it -> it.text(isOnAkka() ? "executed on Akka" : "executed"))
-                .orElseGet(this::unrefuted));
+                .orElseGet(() -> unrefuted(table)));
         onAkka.ifPresent(it -> text.append("  is not the run of lock-step shown here: ")
                 .append(it)
                 .append('\n'));
@@ -83,15 +84,15 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         return held;
     }
 
-    private String unrefuted() {
+    private String unrefuted(String table) {
         String held = "  " + Words.count(Words.held(held()), "claim") + " held at every start of a round"
                 + Words.notLookedAt(held()) + "\n";
         return "REPLAYED " + Words.count(rounds(), "round") + (isOnAkka() ? " on Akka" : "") + "   " + protocol.name()
                 + Words.parameters(protocol) + "   n=" + trace.schedule().n() + "\n" + (onAkka.isPresent() ? "" : held)
-                + trace.table();
+                + table;
     }
 
-    private Map<String, Object> data() {
+    private Map<String, Object> data(String table) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("file", file.toString());
         data.put("on", place.name().toLowerCase(Locale.ROOT));
@@ -99,7 +100,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         data.put("n", trace.schedule().n());
         data.put("rounds", rounds());
         data.put("takenUp", trace.schedule().start().map(Moment::round).orElse(null));
-        data.put("table", trace.table().lines().toList());
+        data.put("table", table.lines().toList());
         data.put("difference", onAkka.or(() -> fromRecord).orElse(null));
         data.put("refutation", refutation().map(Refutation::data).orElse(null));
         return data;

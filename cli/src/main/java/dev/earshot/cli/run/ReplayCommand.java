@@ -79,6 +79,11 @@ public final class ReplayCommand extends Question {
     @Override
     protected Answer answer(Console console) throws InterruptedException {
         ItfFile recorded = Recordings.read(console, file);
+        try {
+            new OptionValues.ProcessCount().convert(Integer.toString(recorded.n()));
+        } catch (TypeConversionException e) {
+            throw new InputException("'" + file + "' cannot be replayed: " + e.getMessage(), e);
+        }
         ClassPath path = classPath.get(console);
         Class<?> type = path.find(recorded.protocol())
                 .orElseThrow(() -> new InputException("'" + file + "' is a run of " + recorded.protocol()

@@ -6,8 +6,10 @@ import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
@@ -143,6 +145,8 @@ public record Trace(
         }
         rows.add(header);
         rows.add(init);
+        // long runs repeat their cells
+        Map<String, String> cells = new HashMap<>();
         for (int r = 0; r < schedule.rounds().size(); r++) {
             HeardOfSets heard = schedule.rounds().get(r);
             List<String> row = new ArrayList<>(List.of(String.format(Locale.ROOT, "%3d  ", first + r + 1)));
@@ -151,9 +155,9 @@ public record Trace(
                         ? changes(states.get(r).get(p), states.get(r + 1).get(p))
                         : "";
                 String cell = heard(heard, Pid.of(p));
-                row.add(changed.isEmpty() ? cell : cell + "  " + changed);
+                row.add(cells.computeIfAbsent(changed.isEmpty() ? cell : cell + "  " + changed, same -> same));
             }
-            rows.add(row);
+            rows.add(List.copyOf(row));
         }
         return laidOut(rows);
     }

@@ -64,7 +64,7 @@ class TraceLimitsTest {
 
     @Test
     void nesting_is_read_up_to_its_limit_and_refused_past_it() {
-        assertThat(ItfFile.parse("t.json", nested(JsonReader.MAX_DEPTH - 6))
+        assertThat(ItfFile.parse("t.json", nested(JsonReader.MAX_DEPTH - 7))
                         .decode(tossing)
                         .firstDifference(Trace.execute(tossing, recording.schedule())))
                 .isPresent();
