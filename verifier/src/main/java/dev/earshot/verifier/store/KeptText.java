@@ -15,11 +15,16 @@ import java.util.Optional;
 public final class KeptText {
     private static final String SUM = "sum ";
 
+    static final int MAX_BYTES = 64 << 20;
+
     private KeptText() {}
 
-    /** The text; empty if the file is missing, damaged, or cannot be read. */
+    /** The text; empty if the file is missing, damaged, too large, or cannot be read. */
     public static Optional<String> read(Path place) {
         try {
+            if (!Files.isRegularFile(place) || Files.size(place) > MAX_BYTES) {
+                return Optional.empty();
+            }
             String file = Files.readString(place);
             int end = file.lastIndexOf(SUM);
             return end >= 0 && file.substring(end).equals(sum(place, file.substring(0, end)))

@@ -4,7 +4,7 @@ import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.statistics.Quantiles;
 import java.util.Arrays;
-import java.util.List;
+import java.util.stream.DoubleStream;
 
 /** The runs of one setting in one folder, to be compared with those in another one. */
 public final class ComparedRuns {
@@ -18,21 +18,35 @@ public final class ComparedRuns {
     final double[] decided;
     final int refuted;
 
-    /** @param decided the part of its instances that each run decided */
-    ComparedRuns(List<Run> runs, List<Double> decided) {
-        this.latencies = values(runs, Metric.LATENCY);
-        this.withinRuns = values(runs, Metric.LATENCY_P99);
-        this.decided = decided.stream().mapToDouble(Double::doubleValue).toArray();
-        this.refuted = (int) Arrays.stream(values(runs, Metric.BROKEN))
-                .filter(count -> count > 0)
-                .count();
+    /** Keeps of each run only what is compared. */
+    static final class Builder {
+        private final DoubleStream.Builder latencies = DoubleStream.builder();
+        private final DoubleStream.Builder withinRuns = DoubleStream.builder();
+        private final DoubleStream.Builder decided = DoubleStream.builder();
+        private int refuted;
+
+        /** @param part the part of its instances that the run decided */
+        void add(Run run, double part) {
+            latencies.add(run.measured().get(Metric.LATENCY));
+            withinRuns.add(run.measured().get(Metric.LATENCY_P99));
+            decided.add(part);
+            refuted += run.measured().get(Metric.BROKEN) > 0 ? 1 : 0;
+        }
+
+        ComparedRuns build() {
+            return new ComparedRuns(this);
+        }
     }
 
-    private static double[] values(List<Run> runs, Metric metric) {
-        return runs.stream()
-                .mapToDouble(run -> run.measured().get(metric))
-                .filter(value -> !Double.isNaN(value))
-                .toArray();
+    private ComparedRuns(Builder runs) {
+        this.latencies = present(runs.latencies);
+        this.withinRuns = present(runs.withinRuns);
+        this.decided = runs.decided.build().toArray();
+        this.refuted = runs.refuted;
+    }
+
+    private static double[] present(DoubleStream.Builder values) {
+        return values.build().filter(value -> !Double.isNaN(value)).toArray();
     }
 
     /** How many runs there are. */

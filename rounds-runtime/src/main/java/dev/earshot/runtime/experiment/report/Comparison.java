@@ -2,17 +2,18 @@ package dev.earshot.runtime.experiment.report;
 
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.run.Metric;
+import dev.earshot.runtime.experiment.run.ResultLines;
 import dev.earshot.runtime.experiment.run.Rows;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.statistics.Difference;
 import dev.earshot.runtime.statistics.Proportion;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,34 +174,38 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
 
     private static Map<List<String>, ComparedRuns> samples(Path folder, Set<Key> ignored) {
         Path file = folder.resolve(Rows.FILE);
-        Map<List<String>, List<Run>> found = new LinkedHashMap<>();
-        Map<List<String>, List<Double>> decided = new HashMap<>();
-        List<String> lines;
+        Map<List<String>, ComparedRuns.Builder> found = new LinkedHashMap<>();
+        IllegalArgumentException otherColumns = new IllegalArgumentException(
+                file + " does not have the columns of this version of Earshot; run the experiment again");
         try {
-            lines = Files.readAllLines(file);
-        } catch (IOException e) {
-            throw new IllegalArgumentException(
-                    file + " cannot be read; give two folders that earshot experiment --out has filled", e);
-        }
-        if (lines.isEmpty() || !lines.get(0).equals(Rows.header())) {
-            throw new IllegalArgumentException(
-                    file + " does not have the columns of this version of Earshot; run the experiment again");
-        }
-        for (int i = 1; i < lines.size(); i++) {
-            int line = i + 1;
-            String row = lines.get(i);
-            Run run = Rows.run(row).orElseThrow(() -> broken(file, line));
-            List<String> texts = new ArrayList<>(Rows.texts(row));
-            double part = run.measured().get(Metric.DECIDED) / instances(texts);
-            if (!(part >= 0 && part <= 1)) {
-                throw broken(file, line);
+            ResultLines.read(file, (row, line) -> {
+                if (line == 1) {
+                    if (!row.equals(Rows.header())) {
+                        throw otherColumns;
+                    }
+                    return;
+                }
+                Run run = Rows.run(row).orElseThrow(() -> broken(file, line));
+                List<String> texts = new ArrayList<>(Rows.texts(row));
+                double part = run.measured().get(Metric.DECIDED) / instances(texts);
+                if (!(part >= 0 && part <= 1)) {
+                    throw broken(file, line);
+                }
+                ignored.forEach(key -> texts.set(key.ordinal(), "any"));
+                found.computeIfAbsent(texts, key -> new ComparedRuns.Builder()).add(run, part);
+            });
+            if (Files.size(file) == 0) {
+                throw otherColumns;
             }
-            ignored.forEach(key -> texts.set(key.ordinal(), "any"));
-            found.computeIfAbsent(texts, key -> new ArrayList<>()).add(run);
-            decided.computeIfAbsent(texts, key -> new ArrayList<>()).add(part);
+        } catch (IOException e) {
+            String why = e instanceof FileSystemException failed && failed.getReason() != null
+                    ? ": " + failed.getReason()
+                    : "";
+            throw new IllegalArgumentException(
+                    file + " cannot be read" + why + "; give two folders that earshot experiment --out has filled", e);
         }
         Map<List<String>, ComparedRuns> samples = new LinkedHashMap<>();
-        found.forEach((texts, runs) -> samples.put(texts, new ComparedRuns(runs, decided.get(texts))));
+        found.forEach((texts, runs) -> samples.put(texts, runs.build()));
         return samples;
     }
 

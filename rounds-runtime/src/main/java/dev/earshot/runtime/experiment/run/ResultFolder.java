@@ -10,11 +10,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
@@ -78,8 +79,13 @@ final class ResultFolder implements AutoCloseable {
             AtomicFile.write(file, identity);
             return;
         }
-        List<String> there = Files.readString(file).lines().toList();
         List<String> here = identity.lines().toList();
+        List<String> there = new ArrayList<>();
+        ResultLines.read(file, (line, number) -> {
+            if (number <= here.size()) {
+                there.add(line);
+            }
+        });
         for (int i = 0; i < here.size(); i++) {
             String before = i < there.size() ? there.get(i) : "";
             if (!here.get(i).equals(before)) {
@@ -102,13 +108,15 @@ final class ResultFolder implements AutoCloseable {
         if (!Files.exists(file)) {
             return;
         }
-        for (String line : Files.readString(file).split("\n")) {
+        ResultLines.read(file, (line, number) -> {
             int end = checked ? line.lastIndexOf(' ') : line.length();
             if (end > 0 && (!checked || line.substring(end + 1).equals(checksum(line.substring(0, end))))) {
                 Rows.run(line.substring(0, end))
+                        .filter(run -> run.setting() >= 0
+                                && run.setting() < experiment.settings().size())
                         .ifPresent(run -> runs.put(new Place(run.setting(), run.repetition()), run));
             }
-        }
+        });
     }
 
     private static String checksum(String text) {
@@ -161,12 +169,11 @@ final class ResultFolder implements AutoCloseable {
 
     /** Sorts everything into {@code runs.csv} and ends the log. */
     synchronized void seal() {
-        StringBuilder text = new StringBuilder(Rows.header()).append('\n');
-        for (Map.Entry<Place, Run> entry : runs.entrySet()) {
-            text.append(row(entry.getValue())).append('\n');
-        }
         try {
-            AtomicFile.write(folder.resolve(Rows.FILE), text.toString());
+            AtomicFile.writeLines(
+                    folder.resolve(Rows.FILE),
+                    Stream.concat(
+                            Stream.of(Rows.header()), runs.values().stream().map(this::row)));
             log.close();
             Files.delete(folder.resolve(LOG));
         } catch (IOException e) {

@@ -44,7 +44,11 @@ class ComparisonTest {
             runs.add(new Run(0, i, i, measured));
             decided.add(latency.applyAsDouble(i) == NEVER ? 0.0 : 1.0);
         }
-        return new ComparedRuns(runs, decided);
+        ComparedRuns.Builder compared = new ComparedRuns.Builder();
+        for (int i = 0; i < runs.size(); i++) {
+            compared.add(runs.get(i), decided.get(i));
+        }
+        return compared.build();
     }
 
     private static Comparison of(ComparedRuns first, ComparedRuns second) {
