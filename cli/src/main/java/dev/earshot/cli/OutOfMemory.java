@@ -11,7 +11,7 @@ final class OutOfMemory {
     /** Built ahead, since there may be no memory to build it when it is needed. */
     static final String ERROR = "error: Java ran out of memory or threads, with a heap of "
             + (Runtime.getRuntime().maxMemory() >> 20)
-            + " MiB; ask for less, or give it a larger heap with EARSHOT_JAVA_OPTS=-Xmx…";
+            + " MiB; ask for less, or give it a larger heap with EARSHOT_JAVA_OPTS=-Xmx<size>";
 
     private OutOfMemory() {}
 

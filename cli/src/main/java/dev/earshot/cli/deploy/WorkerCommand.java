@@ -32,7 +32,7 @@ public final class WorkerCommand implements Command {
     @Option(
             names = "--threads",
             paramLabel = "COUNT",
-            converter = OptionValues.Positive.class,
+            converter = OptionValues.Threads.class,
             description = "How many runs at a time (default: one for each core).")
     int threads = Runtime.getRuntime().availableProcessors();
 

@@ -82,7 +82,7 @@ public final class ExploreCommand implements Command {
     @Option(
             names = "--values",
             paramLabel = "COUNT",
-            converter = OptionValues.Positive.class,
+            converter = OptionValues.Values.class,
             description =
                     "How many different inputs there are; each process starts with any of them (default: 2, or k + 1 where a claim"
                             + " compares a number of distinct values with k).")
@@ -166,7 +166,7 @@ public final class ExploreCommand implements Command {
     @Option(
             names = "--threads",
             paramLabel = "COUNT",
-            converter = OptionValues.Positive.class,
+            converter = OptionValues.Threads.class,
             description = "How many threads search (default: as many as there are processors).")
     Integer threads;
 

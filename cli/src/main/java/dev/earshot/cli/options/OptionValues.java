@@ -15,6 +15,11 @@ import picocli.CommandLine.TypeConversionException;
 public final class OptionValues {
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(us|ms|s|m)");
 
+    static final int MAX_THREADS = 4_096;
+    static final int MAX_VALUES = 1_000_000;
+    static final int MAX_LENGTH = 1_000_000;
+    static final int MAX_IN_FLIGHT = 1 << 20;
+
     private OptionValues() {}
 
     /** A number of processes, n >= 1, for which there is room. */
@@ -47,6 +52,56 @@ public final class OptionValues {
         @Override
         public Integer convert(String text) {
             return (int) number(text, 1, Integer.MAX_VALUE, "whole number from 1 on");
+        }
+    }
+
+    /** A count from 1 on of things that take memory, and so have a limit. */
+    private abstract static class Limited implements ITypeConverter<Integer> {
+        private final int limit;
+
+        Limited(int limit) {
+            this.limit = limit;
+        }
+
+        @Override
+        public Integer convert(String text) {
+            long count = number(text, 1, Long.MAX_VALUE, "whole number from 1 on");
+            if (count > limit) {
+                throw new TypeConversionException(count + " is above the limit of " + limit);
+            }
+            return (int) count;
+        }
+    }
+
+    /** A number of threads. */
+    public static final class Threads extends Limited {
+        /** For picocli. */
+        public Threads() {
+            super(MAX_THREADS);
+        }
+    }
+
+    /** A number of different inputs. */
+    public static final class Values extends Limited {
+        /** For picocli. */
+        public Values() {
+            super(MAX_VALUES);
+        }
+    }
+
+    /** The rounds of one run. */
+    public static final class Length extends Limited {
+        /** For picocli. */
+        public Length() {
+            super(MAX_LENGTH);
+        }
+    }
+
+    /** A number of instances that run at the same time. */
+    public static final class InFlight extends Limited {
+        /** For picocli. */
+        public InFlight() {
+            super(MAX_IN_FLIGHT);
         }
     }
 

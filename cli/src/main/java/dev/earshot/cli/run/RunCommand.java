@@ -67,7 +67,7 @@ public final class RunCommand extends Question {
             names = "--in-flight",
             paramLabel = "COUNT",
             defaultValue = "64",
-            converter = OptionValues.Positive.class,
+            converter = OptionValues.InFlight.class,
             description = "How many instances to run at the same time at most (default: 64).")
     int inFlight;
 

@@ -59,7 +59,7 @@ public final class SampleCommand extends Question {
     @Option(
             names = "--length",
             paramLabel = "COUNT",
-            converter = OptionValues.Positive.class,
+            converter = OptionValues.Length.class,
             description = "How many random rounds one run has (default: four phases, at least eight rounds).")
     Integer length;
 
@@ -74,7 +74,7 @@ public final class SampleCommand extends Question {
     @Option(
             names = "--values",
             paramLabel = "COUNT",
-            converter = OptionValues.Positive.class,
+            converter = OptionValues.Values.class,
             description =
                     "How many different inputs there are (default: 2, or k + 1 where a claim compares a number of distinct values with k).")
     Integer values;
