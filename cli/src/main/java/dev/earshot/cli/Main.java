@@ -3,6 +3,7 @@ package dev.earshot.cli;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.ProtocolException;
+import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,7 +17,7 @@ public final class Main {
     public static void main(String[] args) {
         // numbers are written alike everywhere
         Locale.setDefault(Locale.ROOT);
-        Thread.setDefaultUncaughtExceptionHandler(new Uncaught(Thread.currentThread()));
+        Thread.setDefaultUncaughtExceptionHandler(new Uncaught(Thread.currentThread(), System.err));
         Console console = Console.ofProcess(System.getenv());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> refuseOthers(console), "earshot-exit"));
         System.exit(Shell.run(console, args));
@@ -28,13 +29,15 @@ public final class Main {
      */
     private static final class Uncaught implements Thread.UncaughtExceptionHandler {
         private final Thread main;
+        private final PrintStream err;
         private final byte[] outOfMemory = (OutOfMemory.ERROR + "\n").getBytes(StandardCharsets.UTF_8);
         private final int badInput = Exit.BAD_INPUT.code();
 
         /** Released first, so that there is room to report. */
         private byte[] reserve = new byte[1 << 18];
 
-        Uncaught(Thread main) {
+        Uncaught(Thread main, PrintStream err) {
+            this.err = err;
             this.main = main;
         }
 
@@ -42,14 +45,14 @@ public final class Main {
         public synchronized void uncaughtException(Thread thread, Throwable e) {
             if (OutOfMemory.caused(e)) {
                 reserve = null;
-                System.err.write(outOfMemory, 0, outOfMemory.length);
+                err.write(outOfMemory, 0, outOfMemory.length);
                 exit(badInput);
             } else if (thread == main && e instanceof LinkageError) {
-                System.err.println("error: Earshot cannot start: " + e + "; remove cli/target, and build it again");
+                err.println("error: Earshot cannot start: " + e + "; remove cli/target, and build it again");
                 exit(badInput);
             } else {
-                System.err.print("Exception in thread \"" + thread.getName() + "\" ");
-                e.printStackTrace();
+                err.print("Exception in thread \"" + thread.getName() + "\" ");
+                e.printStackTrace(err);
                 if (thread == main) {
                     exit(Exit.INTERNAL_ERROR.code());
                 }
@@ -57,9 +60,9 @@ public final class Main {
         }
 
         /** Shutdown hooks may wait for the thread that failed, so they are not run; child processes are ended here. */
-        private static void exit(int code) {
+        private void exit(int code) {
             try {
-                System.err.flush();
+                err.flush();
                 ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
             } finally {
                 Runtime.getRuntime().halt(code);
