@@ -176,8 +176,10 @@ class OwnClassTest {
 
     @Test
     void an_experiment_runs_the_users_class() throws IOException {
-        earshot("experiment --set protocol=Paxos --set n=3 --set repetitions=2 --classpath you.jar --out study");
+        Ran ran = earshot(
+                "experiment --set protocol=Paxos --set n=3 --set repetitions=2 --classpath you.jar --out study");
 
+        assertThat(ran.out()).containsPattern("  Paxos: classes \\w+ from you.jar\n");
         assertThat(new ObjectMapper()
                         .readTree(folder.resolve("study/summary.json").toFile())
                         .findValuesAsText("origin of dev.you.Paxos"))

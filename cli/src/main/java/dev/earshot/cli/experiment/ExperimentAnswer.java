@@ -2,6 +2,7 @@ package dev.earshot.cli.experiment;
 
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.report.SettingSummary;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The answer that reports an experiment's results.
@@ -128,8 +130,19 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         return "SAMPLED " + Words.count(summary.runs(), "run") + " of "
                 + Words.count(summary.settings().size(), "setting") + "   "
                 + summary.experiment().name() + "\n"
-                + table(rows) + more + coldNote() + undecidedNote() + "  report:  " + folder.resolve("report.html")
+                + table(rows) + more + coldNote() + undecidedNote() + origins() + "  report:  "
+                + folder.resolve("report.html")
                 + "\n";
+    }
+
+    /** A line for each algorithm, with the hash and the origin of its classes. */
+    private String origins() {
+        return summary.experiment().settings().stream()
+                .map(setting -> setting.protocol())
+                .map(protocol -> "  " + protocol.name() + ": "
+                        + AnswerFormat.classes(protocol.identity(), protocol.origin()) + "\n")
+                .distinct()
+                .collect(Collectors.joining());
     }
 
     private static String table(List<List<String>> rows) {
