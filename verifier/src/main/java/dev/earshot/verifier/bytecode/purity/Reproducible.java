@@ -1,5 +1,7 @@
 package dev.earshot.verifier.bytecode.purity;
 
+import static dev.earshot.verifier.bytecode.purity.ConstantRules.changing;
+
 import dev.earshot.specs.Global;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
@@ -32,7 +34,6 @@ import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TryCatchBlockNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /**
@@ -189,10 +190,11 @@ public final class Reproducible {
         } else if (instruction instanceof FieldInsnNode field) {
             field(field, code, site);
         } else if (instruction instanceof TypeInsnNode type && opcode == Opcodes.CHECKCAST) {
-            requireUnchanging(Type.getObjectType(type.desc), isOfClone(type) ? null : "a cast");
+            ConstantRules.requireUnchanging(
+                    Type.getObjectType(type.desc), ConstantRules.isOfClone(type) ? null : "a cast");
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && opcode != Opcodes.AASTORE
                 || opcode == Opcodes.AALOAD) {
-            if (!code.method().name.equals("<clinit>") && !isOfEnum(code)) {
+            if (!code.method().name.equals("<clinit>") && !ConstantRules.isOfEnum(code)) {
                 throw changing("an array that is " + (opcode == Opcodes.AALOAD ? "read" : "written"), "[");
             }
         } else if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
@@ -200,7 +202,7 @@ public final class Reproducible {
                 throw changing("== of boxes, texts or other objects that are not of a class of yours,", "==", "!=");
             }
         } else if (instruction instanceof LabelNode label) {
-            requireUncaught(label, code);
+            ConstantRules.requireUncaught(label, code);
         } else if (instruction instanceof LdcInsnNode literal) {
             literal(literal.cst, code, site);
         }
@@ -218,45 +220,6 @@ public final class Reproducible {
                 initialised(named, site);
             }
         }
-    }
-
-    /**
-     * Refuses to go on after a failure: when the stack or the memory is exhausted differs from run to run. What the
-     * compiler writes for the constants of an enum in a switch fails only if the classes are others.
-     */
-    private static void requireUncaught(LabelNode label, ClassFiles.Code code) {
-        for (TryCatchBlockNode block : code.method().tryCatchBlocks) {
-            if (block.handler == label && !"java/lang/NoSuchFieldError".equals(block.type)) {
-                throw changing("try, with catch or finally,", "try", "catch", "finally");
-            }
-        }
-    }
-
-    /**
-     * Refuses objects that may have been made elsewhere and change when they are used: which use is the first is open.
-     */
-    private static void requireUnchanging(Type type, String where) {
-        if (where != null && (type.getSort() == Type.ARRAY || SideEffectFree.isChanging(type))) {
-            throw changing("the " + Purity.text(type) + " of " + where + ", which is shared or changes,");
-        }
-    }
-
-    /** Whether it is told here that the copy of an array is one of the same type. */
-    private static boolean isOfClone(TypeInsnNode cast) {
-        return cast.getPrevious() instanceof MethodInsnNode call
-                && call.owner.startsWith("[")
-                && call.name.equals("clone");
-    }
-
-    private static boolean isOfEnum(ClassFiles.Code code) {
-        return code.owner().isEnum() && code.method().name.startsWith("$values");
-    }
-
-    private static Unreadable changing(String what, String... tokens) {
-        return new Unreadable(
-                what + " where a constant is computed: another run may give something else, and the proof is for one;"
-                        + " use literals, records, enums, or a parameter",
-                tokens);
     }
 
     private void called(MethodInsnNode call, ClassFiles.Code code, Site site) {
@@ -383,7 +346,7 @@ public final class Reproducible {
 
     private void lambda(InvokeDynamicInsnNode instruction, ClassFiles.Code code, Site site) {
         for (Type kept : Type.getArgumentTypes(instruction.desc)) {
-            requireUnchanging(kept, "a lambda");
+            ConstantRules.requireUnchanging(kept, "a lambda");
         }
         Handle handle = (Handle) instruction.bsmArgs[1];
         Class<?> owner = ClassFiles.load(handle.getOwner(), code.owner());
@@ -428,7 +391,7 @@ public final class Reproducible {
             }
             return;
         }
-        if (!isSame(instruction.getOpcode(), field, code)) {
+        if (!ConstantRules.isSame(instruction.getOpcode(), field, code)) {
             throw changing(
                     "field " + field.getName() + " of " + declaring.getSimpleName() + ", which is shared or changes,",
                     field.getName());
@@ -436,25 +399,5 @@ public final class Reproducible {
         if (instruction.getOpcode() == Opcodes.GETSTATIC) {
             initialised(declaring, site);
         }
-    }
-
-    private static boolean isSame(int opcode, Field field, ClassFiles.Code code) {
-        Class<?> declaring = field.getDeclaringClass();
-        boolean initialising = declaring == code.owner() && code.method().name.equals("<clinit>");
-        boolean constructing =
-                declaring.isAssignableFrom(code.owner()) && code.method().name.equals("<init>");
-        boolean ofProcess = RoundProcess.class.isAssignableFrom(declaring);
-        boolean isFinal = Modifier.isFinal(field.getModifiers());
-        boolean changing = field.getType().isArray() || SideEffectFree.isChanging(Type.getType(field.getType()));
-        return switch (opcode) {
-            case Opcodes.GETSTATIC ->
-                isFinal
-                        && !Assertions.isAnswer(field.getName(), field.getModifiers())
-                        && !RoundProcess.class.isAssignableFrom(field.getType())
-                        && (!changing || initialising || field.isSynthetic());
-            case Opcodes.PUTSTATIC -> initialising;
-            case Opcodes.GETFIELD -> (isFinal || ofProcess) && !changing;
-            default -> ofProcess || constructing;
-        };
     }
 }
