@@ -10,6 +10,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -118,6 +121,17 @@ class OwnClassTest {
                 folder, "explore", "Paxos", "--n", "2", "--classpath", earshotsOwn() + File.pathSeparator + "you.jar");
 
         assertThat(ran.out()).contains(" from you.jar\n");
+    }
+
+    @Test
+    void a_simple_name_is_found_through_the_manifest_of_a_jar() throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, "missing.jar app.jar you.jar");
+        new JarOutputStream(Files.newOutputStream(folder.resolve("app.jar")), manifest).close();
+
+        assertThat(earshot("explore Paxos --n 2 --classpath app.jar").out())
+                .contains(" from " + folder.resolve("you.jar") + "\n");
     }
 
     @Test

@@ -64,7 +64,7 @@ public final class ClassOrigin {
         }
         return isOfCatalogue(type)
                 ? CATALOGUE
-                : location(type).map(Path::toString).orElse("memory");
+                : location(type).map(Path::toString).orElse("a copy in memory");
     }
 
     /** Whether the class file is one of the catalogue that comes with Earshot. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Modifier;
+import java.net.URI;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -19,9 +20,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.zip.ZipEntry;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 
 /** Finds the subclasses of {@link RoundProcess} in folders and jars. It runs none of their code. */
 public final class CompiledProtocols {
@@ -60,8 +63,9 @@ public final class CompiledProtocols {
      */
     public static List<Found> in(List<Path> places, ClassLoader loader, Predicate<String> wanted) {
         Set<String> names = new TreeSet<>();
+        Set<Path> seen = new HashSet<>();
         for (Path place : places) {
-            files(place).stream()
+            files(place, seen).stream()
                     .filter(file -> file.endsWith(SUFFIX) && !file.endsWith("-info" + SUFFIX))
                     .filter(file -> !file.startsWith("META-INF/"))
                     .map(file ->
@@ -139,19 +143,42 @@ public final class CompiledProtocols {
     }
 
     /** The files of a folder or jar, with slashes. */
-    private static List<String> files(Path place) {
+    private static List<String> files(Path place, Set<Path> seen) {
+        if (!seen.add(place.toAbsolutePath().normalize())) {
+            return List.of();
+        }
         try {
-            return Files.isDirectory(place) ? inFolder(place) : inJar(place);
+            return Files.isDirectory(place) ? inFolder(place) : inJar(place, seen);
         } catch (IOException e) {
             throw new UncheckedIOException(place + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    private static List<String> inJar(Path file) throws IOException {
-        try (ZipFile jar = new ZipFile(file.toFile())) {
-            return jar.stream().map(ZipEntry::getName).toList();
+    /** With the files of the places that its manifest adds to the class path. */
+    private static List<String> inJar(Path file, Set<Path> seen) throws IOException {
+        try (JarFile jar = new JarFile(file.toFile(), false)) {
+            List<String> files =
+                    new ArrayList<>(jar.stream().map(JarEntry::getName).toList());
+            Manifest manifest = jar.getManifest();
+            String more = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            for (String entry : more == null ? new String[0] : more.strip().split("\\s+")) {
+                beside(file, entry).ifPresent(place -> files.addAll(files(place, seen)));
+            }
+            return files;
         } catch (ZipException e) {
             throw new IOException("it is neither a folder nor a jar", e);
+        }
+    }
+
+    /** Empty for an entry that loaders ignore, too. */
+    private static Optional<Path> beside(Path jar, String entry) {
+        try {
+            URI address = jar.toUri().resolve(entry);
+            return entry.isEmpty() || !"file".equals(address.getScheme())
+                    ? Optional.empty()
+                    : Optional.of(Path.of(address)).filter(Files::isReadable);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
         }
     }
 
