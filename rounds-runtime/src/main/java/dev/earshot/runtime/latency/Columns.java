@@ -1,6 +1,7 @@
 package dev.earshot.runtime.latency;
 
 import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.runtime.table.DecimalMark;
 import dev.earshot.runtime.table.Numbers;
 import dev.earshot.runtime.table.Row;
 import dev.earshot.runtime.table.Separator;
@@ -18,6 +19,7 @@ final class Columns {
             "(?i)(ca\\.?|approx\\.?|about)?[^\\p{L}\\p{N}#]*\\p{N}[\\p{N}.,]*[^\\p{L}\\p{N}]*\\p{L}{0,3}");
 
     private final Table table;
+    private final DecimalMark decimalMark;
     private final List<Integer> numeric;
     private final List<Row> body;
     private final List<String> names;
@@ -26,6 +28,7 @@ final class Columns {
 
     Columns(Table table, Options options) {
         this.table = table;
+        this.decimalMark = options.decimalMark();
         List<Row> rows = table.firstRows();
         List<Row> withNumbers = rows.stream()
                 .filter(row -> !row.isComment() && row.cells().stream().anyMatch(Numbers::isNumber))
@@ -237,7 +240,12 @@ final class Columns {
         return body.stream().map(row -> row.cell(column)).toList();
     }
 
-    /** The numbers among them. */
+    /** How the numbers of a column are written. */
+    Numbers numbers(int column) {
+        return Numbers.of(decimalMark, table.separator(), cells(column));
+    }
+
+    /** The numbers in the first rows of a column. */
     double[] values(int column) {
         return cells(column).stream()
                 .mapToDouble(Numbers::estimate)

@@ -46,7 +46,7 @@ final class ListReader {
         String name = columns.name(column);
         return new Scale(
                 options,
-                Numbers.of(options.decimalMark(), columns.cells(column).stream()),
+                columns.numbers(column),
                 Unit.inColumnName(name).or(() -> Unit.inTitle(columns.title())),
                 Names.words(name),
                 Direction.ONE_WAY);
@@ -68,7 +68,7 @@ final class ListReader {
             });
         }
         ListReader reader = new ListReader(columns, column, options);
-        return weights.map(found -> reader.weighted(found, options)).orElseGet(reader::uniform);
+        return weights.map(reader::weighted).orElseGet(reader::uniform);
     }
 
     private DelayFile.Reading uniform() {
@@ -77,8 +77,8 @@ final class ListReader {
         return new DelayFile.Reading(samples.links(), summary(samples.count(), ""));
     }
 
-    private DelayFile.Reading weighted(int weights, Options options) {
-        Numbers numbers = Numbers.of(options.decimalMark(), columns.cells(weights).stream());
+    private DelayFile.Reading weighted(int weights) {
+        Numbers numbers = columns.numbers(weights);
         Weighted weighted = new Weighted(table.file().name());
         forEachDelay(row -> {
             long nanos = nanos(row);

@@ -64,7 +64,11 @@ final class MatrixReader {
                 cells,
                 Numbers.of(
                         options.decimalMark(),
-                        rows.stream().flatMap(row -> row.cells().stream()).limit(100_000)),
+                        table.separator(),
+                        rows.stream()
+                                .flatMap(row -> row.cells().stream())
+                                .limit(100_000)
+                                .toList()),
                 Names.words(layout.heading()),
                 Unit.inTitle(layout.heading()).or(() -> Unit.inColumnName(layout.corner())),
                 isTriangle(cells, places.size()));

@@ -83,7 +83,7 @@ final class PairList {
                 ordered,
                 true,
                 (p, q) -> cells.getOrDefault(new Pair(index[p], index[q]), new Matrix.Cell("", 0)),
-                Numbers.of(options.decimalMark(), columns.cells(delays).stream()),
+                columns.numbers(delays),
                 Names.words(columns.name(delays)),
                 Unit.inColumnName(columns.name(delays)).or(() -> Unit.inTitle(columns.title())),
                 oneDirection);

@@ -56,7 +56,13 @@ final class Percentiles {
                         && rows.size() <= Weighted.MAX_ROWS
                         && rows.add(row)
                         && Numbers.estimate(row.cell(1)) != 1);
-        Numbers numbers = Numbers.of(options.decimalMark(), rows.stream().flatMap(row -> row.cells().stream()));
+        Numbers numbers = Numbers.of(
+                options.decimalMark(),
+                Separator.BLANKS,
+                rows.stream()
+                        .flatMap(row -> row.cells().stream())
+                        .limit(100_000)
+                        .toList());
         List<Point> points = rows.stream()
                 .map(row -> new Point(rank(row, 1, numbers, options), row.cell(0), row.line()))
                 .toList();
@@ -107,7 +113,7 @@ final class Percentiles {
                 .filter(column -> !Names.key(columns.name(column)).matches("total ?count|1 1 percentile"))
                 .toList();
         int delays = options.column().map(columns::find).orElseGet(() -> new ColumnChoice(columns).among(others));
-        Numbers numbers = Numbers.of(options.decimalMark(), columns.cells(ranks).stream());
+        Numbers numbers = columns.numbers(ranks);
         List<Point> points = new ArrayList<>();
         long first = columns.body().get(0).line();
         columns.table().forEachWhile(row -> {
@@ -146,7 +152,7 @@ final class Percentiles {
                 .toList();
         Scale scale = new Scale(
                 options,
-                Numbers.of(options.decimalMark(), row.cells().stream()),
+                Numbers.of(options.decimalMark(), columns.table().separator(), row.cells()),
                 Unit.inColumnName(columns.name(ranked.get(0))).or(() -> Unit.inTitle(columns.title())),
                 Names.words(columns.name(ranked.get(0))),
                 Direction.ONE_WAY);

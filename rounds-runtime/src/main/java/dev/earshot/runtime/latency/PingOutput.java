@@ -49,8 +49,7 @@ final class PingOutput {
 
     private PingOutput(TextFile file, Options options) {
         this.options = options;
-        this.scale = new Scale(
-                options, Numbers.of(DecimalMark.POINT, Stream.of()), Optional.empty(), "", Direction.ROUND_TRIP);
+        this.scale = new Scale(options, Numbers.of(DecimalMark.POINT), Optional.empty(), "", Direction.ROUND_TRIP);
         this.samples = new Samples(file.name(), file.lines());
     }
 

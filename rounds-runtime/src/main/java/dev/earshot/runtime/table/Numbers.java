@@ -1,12 +1,12 @@
 package dev.earshot.runtime.table;
 
 import dev.earshot.runtime.notation.Spelling;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The numbers in the cells of one table, which all have the same decimal mark. */
 public final class Numbers {
@@ -18,6 +18,7 @@ public final class Numbers {
             Pattern.compile("([0-9]*|[1-9][0-9]{0,2}([," + GROUPING + "][0-9]{3})+)(\\.[0-9]*)?");
     private static final Pattern WITH_COMMA =
             Pattern.compile("([0-9]+|[1-9][0-9]{0,2}([." + GROUPING + "][0-9]{3})+)(,[0-9]+)?");
+    private static final Pattern HUNDREDS = Pattern.compile("[1-9][0-9]{2}");
     private static final Pattern NOT_DIGIT_OR_POINT = Pattern.compile("[^0-9.]");
     private static final Pattern NOT_DIGIT_OR_COMMA = Pattern.compile("[^0-9,]");
     private static final Set<String> MISSING = Set.of(
@@ -33,19 +34,36 @@ public final class Numbers {
 
     private final DecimalMark mark;
 
-    private Numbers(DecimalMark mark) {
+    private final boolean arePointsDoubtful;
+
+    private Numbers(DecimalMark mark, boolean arePointsDoubtful) {
         this.mark = mark;
+        this.arePointsDoubtful = arePointsDoubtful;
     }
 
-    /** With the given decimal mark, or else that of the first cell which can have only one. */
-    public static Numbers of(DecimalMark given, Stream<String> cells) {
+    /** With this decimal mark. */
+    public static Numbers of(DecimalMark mark) {
+        return new Numbers(mark, false);
+    }
+
+    /**
+     * With the given decimal mark, or else that of the first cell which can have only one. If there is none, a point is
+     * a decimal point, unless {@code 1.234} stands beside {@code 987} in a table that commas do not separate.
+     */
+    public static Numbers of(DecimalMark given, Separator separator, List<String> cells) {
+        DecimalMark mark = given != DecimalMark.DETECT
+                ? given
+                : cells.stream()
+                        .map(Numbers::evidence)
+                        .filter(found -> found != DecimalMark.DETECT)
+                        .findFirst()
+                        .orElse(DecimalMark.DETECT);
         return new Numbers(
-                given != DecimalMark.DETECT
-                        ? given
-                        : cells.map(Numbers::evidence)
-                                .filter(mark -> mark != DecimalMark.DETECT)
-                                .findFirst()
-                                .orElse(DecimalMark.DETECT));
+                mark,
+                mark == DecimalMark.DETECT
+                        && separator != Separator.COMMA
+                        && cells.stream().anyMatch(cell -> cell.contains(".") && isNumber(cell))
+                        && cells.stream().anyMatch(HUNDREDS.asMatchPredicate()));
     }
 
     /** Whether the cell is a number with either decimal mark, perhaps with a unit of time. */
@@ -74,7 +92,7 @@ public final class Numbers {
             return plain;
         }
         return isNumber(cell)
-                ? new Numbers(evidence(cell) == DecimalMark.COMMA ? DecimalMark.COMMA : DecimalMark.POINT)
+                ? of(evidence(cell) == DecimalMark.COMMA ? DecimalMark.COMMA : DecimalMark.POINT)
                         .parse(cell)
                         .value()
                 : Double.NaN;
@@ -86,6 +104,9 @@ public final class Numbers {
      * @throws IllegalArgumentException if it has none, has another decimal mark than the table, or can mean two things
      */
     public Quantity parse(String cell) {
+        if (arePointsDoubtful && cell.contains(".") && isNumber(cell)) {
+            throw ambiguous("point", cell);
+        }
         double plain = plain(cell, mark == DecimalMark.COMMA ? ',' : '.');
         if (!Double.isNaN(plain)) {
             return new Quantity(plain, "");
@@ -94,9 +115,7 @@ public final class Numbers {
         }
         Matcher parts = parts(cell).orElseThrow();
         if (mark == DecimalMark.DETECT && parts.group(2).contains(",")) {
-            throw new IllegalArgumentException(
-                    "the comma in '" + cell
-                            + "' can be a decimal mark or separate thousands; add the option 'decimal comma' or 'decimal point'");
+            throw ambiguous("comma", cell);
         } else if (!fits(mark == DecimalMark.COMMA ? WITH_COMMA : WITH_POINT, parts)) {
             throw new IllegalArgumentException("'" + cell + "' is not a number with a decimal "
                     + (mark == DecimalMark.COMMA ? "comma" : "point")
@@ -108,6 +127,11 @@ public final class Numbers {
         return new Quantity(
                 Double.parseDouble(parts.group(1) + digits + (parts.group(3) == null ? "" : parts.group(3))),
                 Spelling.unit(parts.group(4)).orElse(""));
+    }
+
+    private static IllegalArgumentException ambiguous(String sign, String cell) {
+        return new IllegalArgumentException("the " + sign + " in '" + cell
+                + "' can be a decimal mark or separate thousands; add the option 'decimal comma' or 'decimal point'");
     }
 
     /** The start of a text, on one line, for a message. */

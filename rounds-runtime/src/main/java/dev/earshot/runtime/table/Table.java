@@ -85,7 +85,9 @@ public record Table(TextFile file, int skip, Separator separator) {
             }
         } catch (CsvParseException e) {
             throw new IllegalArgumentException(
-                    file.name() + ": the row after line " + line + " has a stray quote, or more than 16384 cells", e);
+                    file.name() + ": the " + (line == 0 ? "first row" : "row after line " + line)
+                            + " has a stray quote, or more than 16384 cells",
+                    e);
         } catch (UncheckedIOException | IOException e) {
             throw TextFile.unreadable(file.name(), e);
         }

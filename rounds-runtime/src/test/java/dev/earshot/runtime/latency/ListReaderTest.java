@@ -40,6 +40,8 @@ class ListReaderTest {
             987.5¶1,234.5                                      :: ms :: 987.5 1234.5
             987¶1,234                                          :: ms, decimal point :: 987 1234
             n;rtt¶1;1.234,5¶2;80,5¶3;1.200                     :: ms :: 80.5 1200 1234.5
+            987¶1.234                                          :: ms, decimal comma :: 987 1234
+            12.125¶1.234¶7                                     :: ms :: 1.234 7 12.125
             800us¶1.5 ms¶2 s¶3                                 :: ms :: 0.8 1.5 3 2000
             8¶1e1¶+.5¶6.                                       :: ms :: 0.5 6 8 10
             8¶3                                                :: 0.5ms :: 1.5 4
@@ -82,6 +84,7 @@ class ListReaderTest {
             Berlin, Mai¶0,4¶0,7              :: ms :: 'decimal comma' or 'separator comma'
             host 1,80¶host 2,70              :: ms :: 'decimal comma' or 'separator comma'
             a;1,234¶b;2,345                  :: ms :: d:1: the comma in '1,234' can be a decimal mark
+            987¶1.234                        :: ms :: d:2: the point in '1.234' can be a decimal mark
             a;1,5¶b;2.5                      :: ms :: d:2: '2.5' is not a number with a decimal comma
             seq,rtt¶1,80,5¶2,70,25           :: ms :: d:2 has 3 cells where the table has 2
             980,5¶1 080,5¶970,5¶960,5        :: ms :: d:2: '1 080' is not a number
