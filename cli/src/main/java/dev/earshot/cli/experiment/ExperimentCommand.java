@@ -14,6 +14,7 @@ import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.options.ParameterOption;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.Question;
+import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.options.Version;
 import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
@@ -34,9 +35,7 @@ import dev.earshot.runtime.worker.RemoteWorkers;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -45,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -58,6 +58,9 @@ import picocli.CommandLine.Parameters;
             "A sweep that was interrupted goes on where it was when it is started again with the same --out."
         })
 public final class ExperimentCommand extends Question {
+    /** No value of a list begins as the second half of 0,05 does. */
+    private static final Pattern FRACTION = Pattern.compile("[0-9],0[0-9]");
+
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
@@ -104,6 +107,7 @@ public final class ExperimentCommand extends Question {
     @Override
     protected Answer answer(Console console) throws Exception {
         Experiment experiment = read(console);
+        SettingOptions.noteFilesRead(console, experiment);
         experiment
                 .settings()
                 .forEach(setting -> Assumed.requireLiars(
@@ -143,7 +147,7 @@ public final class ExperimentCommand extends Question {
     private Experiment read(Console console) {
         List<SettingLine> entries = new ArrayList<>();
         if (file != null) {
-            entries.addAll(ExperimentFile.read(file.toString(), text(console)));
+            entries.addAll(ExperimentFile.read(console.resolve(file), file.toString()));
         } else if (settings.isEmpty()) {
             throw new InputException("no experiment is given; name a file, or say --set protocol=LastVoting and what"
                     + " else is to be set; see earshot experiment --help");
@@ -152,14 +156,6 @@ public final class ExperimentCommand extends Question {
         ClassPath classes = classPath.get(console);
         return Experiment.of(
                 entries, (text, n) -> protocol(text, n, classes), new Models(classes.loader(), console.directory()));
-    }
-
-    private String text(Console console) {
-        try {
-            return Files.readString(console.resolve(file));
-        } catch (IOException e) {
-            throw new InputException(file + " cannot be read as a text file: " + e.getMessage(), e);
-        }
     }
 
     /** Values are separated by commas outside of parentheses. */
@@ -174,7 +170,10 @@ public final class ExperimentCommand extends Question {
         for (int i = begin; i <= setting.length(); i++) {
             char c = i == setting.length() ? ',' : setting.charAt(i);
             depth += c == '(' ? 1 : c == ')' ? -1 : 0;
-            if (c == ',' && (depth <= 0 || i == setting.length())) {
+            boolean decimal = c == ','
+                    && i < setting.length()
+                    && FRACTION.matcher(setting).region(i - 1, setting.length()).lookingAt();
+            if (c == ',' && !decimal && (depth <= 0 || i == setting.length())) {
                 values.add(new SettingLine.Value(
                         "--set", setting.substring(begin, i).strip()));
                 begin = i + 1;
@@ -268,6 +267,11 @@ public final class ExperimentCommand extends Question {
                     "origin of " + setting.protocol().type().getName(),
                     setting.protocol().origin());
         }
+        experiment.settings().stream()
+                .flatMap(setting -> setting.filesRead().stream())
+                .distinct()
+                .reduce((first, second) -> first + " | " + second)
+                .ifPresent(lines -> environment.put("delays read", lines));
         return environment;
     }
 }

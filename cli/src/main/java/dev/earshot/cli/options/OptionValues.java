@@ -1,6 +1,7 @@
 package dev.earshot.cli.options;
 
 import dev.earshot.cli.report.AnswerFormat;
+import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.time.Duration;
@@ -13,8 +14,6 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The values of options, read from text. */
 public final class OptionValues {
-    private static final Pattern DURATION = Pattern.compile("([0-9]{1,9})(us|ms|s|m)");
-
     static final int MAX_THREADS = 4_096;
     static final int MAX_VALUES = 1_000_000;
     static final int MAX_LENGTH = 1_000_000;
@@ -118,11 +117,11 @@ public final class OptionValues {
         @Override
         public Double convert(String text) {
             try {
-                double value = Double.parseDouble(text);
+                double value = NamedValues.number(text);
                 if (value >= 0 && value <= 1) {
                     return value;
                 }
-            } catch (NumberFormatException e) {
+            } catch (IllegalArgumentException e) {
                 // said below, with what would be right
             }
             throw new TypeConversionException("'" + text + "' is not a probability, from 0 to 1, as in 0.1");
@@ -133,19 +132,16 @@ public final class OptionValues {
     public static final class Span implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
-            Matcher parts = DURATION.matcher(text);
-            if (!parts.matches()) {
-                throw new TypeConversionException(
-                        "'" + text + "' is not a time span: a whole number and us, ms, s or m, as in 20ms");
+            try {
+                Duration span = NamedValues.span(text);
+                if (span.getSeconds() < 1_000_000_000) {
+                    return span;
+                }
+            } catch (IllegalArgumentException e) {
+                // said below, with what would be right
             }
-            long amount = Long.parseLong(parts.group(1));
-            return switch (parts.group(2)) {
-                case "us" -> Duration.ofNanos(1000 * amount);
-                case "ms" -> Duration.ofMillis(amount);
-                case "s" -> Duration.ofSeconds(amount);
-                case "m" -> Duration.ofMinutes(amount);
-                default -> throw new AssertionError("the pattern lets no other unit through: " + text);
-            };
+            throw new TypeConversionException(
+                    "'" + text + "' is not a time span: a number and us, ms, s or m, as in 20ms");
         }
     }
 

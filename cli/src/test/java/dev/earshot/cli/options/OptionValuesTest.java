@@ -10,16 +10,18 @@ import picocli.CommandLine.ITypeConverter;
 
 class OptionValuesTest {
     @Test
-    void time_spans_are_a_whole_number_and_a_unit() throws Exception {
+    void time_spans_are_a_number_and_a_unit() throws Exception {
         assertThat(new OptionValues.Span().convert("250us")).isEqualTo(Duration.ofNanos(250_000));
         assertThat(new OptionValues.Span().convert("20ms")).isEqualTo(Duration.ofMillis(20));
         assertThat(new OptionValues.Span().convert("3s")).isEqualTo(Duration.ofSeconds(3));
         assertThat(new OptionValues.Span().convert("1m")).isEqualTo(Duration.ofMinutes(1));
-        for (String text : List.of("", "20", "ms", "-1ms", "1.5s", "1 s", "9999999999s", "1h")) {
+        assertThat(new OptionValues.Span().convert("1.5 s")).isEqualTo(Duration.ofMillis(1500));
+        assertThat(new OptionValues.Span().convert("1h")).isEqualTo(Duration.ofHours(1));
+        for (String text : List.of("", "20", "ms", "-1ms", "1,500s", "9999999999s", "1 parsec")) {
             refused(
                     new OptionValues.Span(),
                     text,
-                    "'" + text + "' is not a time span: a whole number and us, ms, s or m, as in 20ms");
+                    "'" + text + "' is not a time span: a number and us, ms, s or m, as in 20ms");
         }
     }
 
@@ -28,7 +30,9 @@ class OptionValuesTest {
         assertThat(new OptionValues.Probability().convert("0")).isZero();
         assertThat(new OptionValues.Probability().convert("0.25")).isEqualTo(0.25);
         assertThat(new OptionValues.Probability().convert("1")).isEqualTo(1.0);
-        for (String text : List.of("", "NaN", "-0.1", "1.01", "10%", "0,5", "Infinity")) {
+        assertThat(new OptionValues.Probability().convert("10 %")).isEqualTo(0.1);
+        assertThat(new OptionValues.Probability().convert("0,5")).isEqualTo(0.5);
+        for (String text : List.of("", "NaN", "-0.1", "1.01", "101%", "1,000", "Infinity")) {
             refused(
                     new OptionValues.Probability(),
                     text,

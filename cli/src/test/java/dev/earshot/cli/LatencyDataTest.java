@@ -1,0 +1,58 @@
+package dev.earshot.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LatencyDataTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void a_simulation_says_what_it_read_and_uses_it() throws IOException {
+        Files.writeString(folder.resolve("m.csv"), ";0;1;2\n0;0;2,5;2,5\n1;2,5;0;2,5\n2;2,5;2,5;0\n");
+
+        Ran ran = Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "matrix(m.csv, ms)");
+
+        assertThat(ran.err()).isEqualTo("read m.csv: 3 × 3, one way, 2.5 ms\n");
+        assertThat(ran.out()).contains("after 2 rounds, at 5.000 ms");
+    }
+
+    @Test
+    void an_experiment_in_utf_16_says_once_what_it_read() throws IOException {
+        Files.writeString(folder.resolve("d.txt"), "h : 4.00 8.00\n");
+        Files.writeString(
+                folder.resolve("x.yaml"),
+                "protocol: OneThirdRule\ndelay: measured(d.txt)\ntimeout: [20 ms, 1 s]\nrepetitions: 1\n",
+                StandardCharsets.UTF_16);
+
+        Ran ran = Ran.in(folder, "experiment", "x.yaml", "--set", "loss=0,001");
+
+        assertThat(ran.err()).isEqualTo("read d.txt: 2 pings of h, round trips halved to one way, 2 to 4 ms\n");
+        assertThat(ran.out()).contains("RESULT runs=2 settings=2 ");
+    }
+
+    @Test
+    void a_file_that_can_mean_two_things_is_bad_input() throws IOException {
+        Files.writeString(folder.resolve("d.csv"), "12,5\n17,25\n");
+
+        Ran ran = Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--delay", "measured(d.csv, ms)");
+
+        assertThat(ran.exit()).isEqualTo(3);
+        assertThat(ran.err())
+                .isEqualTo("error: --delay: delay is 'measured(d.csv, ms)': d.csv: the comma in '12,5' can be part of a"
+                        + " number or separate two columns; add the option 'decimal comma' or 'separator comma'\n");
+    }
+
+    @Test
+    void too_many_runs_are_bad_input() {
+        assertThat(Ran.in(folder, "simulate", "OneThirdRule", "--n", "3", "--runs", "2000000000")
+                        .err())
+                .isEqualTo("error: --runs 2000000000 is too many: the limit is 1000000000\n");
+    }
+}
