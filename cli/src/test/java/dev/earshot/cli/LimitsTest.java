@@ -60,7 +60,9 @@ class LimitsTest {
                 constant.setAccessible(true);
                 Object value = constant.get(null);
                 if (figure.group(5) != null) {
-                    value = value.getClass().getMethod(figure.group(5)).invoke(value);
+                    Field part = value.getClass().getDeclaredField(figure.group(5));
+                    part.setAccessible(true);
+                    value = part.get(value);
                 }
                 long unit = figure.group(2) == null ? 1 : UNITS.getOrDefault(figure.group(2), 1L);
 
@@ -83,6 +85,11 @@ class LimitsTest {
             })
     void a_count_of_things_that_take_memory_has_a_limit(String line) {
         refused(line + " 2000000000", "2000000000 is above the limit of ");
+    }
+
+    @Test
+    void more_instances_at_a_time_than_the_heap_holds_are_refused() {
+        refused("run OneThirdRule --n 1000 --instances 1000000 --in-flight 1000000", "lower --in-flight");
     }
 
     @Test

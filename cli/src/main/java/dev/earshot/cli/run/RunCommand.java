@@ -43,6 +43,9 @@ import picocli.CommandLine.Option;
             "Claims are watched at the lock-step cuts of the run: every process at the start of the same round."
         })
 public final class RunCommand extends Question {
+    /** What one instance takes at one process, with its record and its messages. */
+    private static final int BYTES_IN_FLIGHT = 4_000;
+
     /** How long processes may take to end what they do when they are told to stop. */
     static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -93,6 +96,12 @@ public final class RunCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws Exception {
+        long room = Runtime.getRuntime().maxMemory() / ((long) BYTES_IN_FLIGHT * group.n);
+        if (Math.min(instances, inFlight) > room) {
+            throw new InputException(
+                    "the heap has room for " + room + " instances of " + group.n
+                            + " processes at a time; lower --in-flight, or give Java a larger heap with EARSHOT_JAVA_OPTS=-Xmx…");
+        }
         Protocol<?> algorithm = protocol.load(console, group.n);
         Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);
