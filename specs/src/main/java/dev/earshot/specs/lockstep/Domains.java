@@ -142,6 +142,7 @@ public final class Domains {
         try {
             small.of(Place.of(type)).forEach(value -> values.putIfAbsent(Content.key(value), value));
         } catch (Branching e) {
+            Place.of(type).expansion().ifPresent(small::unknown);
             return new OfMessages(List.of(), false, Optional.of(small.leaves(Place.of(type))));
         }
         return new OfMessages(List.copyOf(values.values()), small.complete, Optional.empty());
@@ -168,9 +169,6 @@ public final class Domains {
 
     private Leaves leaves(Place place) {
         ValueType type = place.type();
-        if (place.expands()) {
-            throw new IllegalArgumentException(noDomain(place));
-        }
         if (!leaves.containsKey(type)) {
             // for the type inside itself
             leaves.put(type, (value, choice) -> leaves.get(type).replaced(value, choice));

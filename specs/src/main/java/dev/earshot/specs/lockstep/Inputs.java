@@ -45,9 +45,13 @@ public final class Inputs {
 
     /** Whether inputs can be generated. */
     public boolean isKnown() {
+        // a constructor may reject the first values, or leave a null in them
+        return IntStream.rangeClosed(1, 3).anyMatch(this::hasDomain);
+    }
+
+    private boolean hasDomain(int count) {
         try {
-            // a constructor may leave a null in the first
-            return !domain(1, 1).isEmpty() || !domain(2, 1).isEmpty();
+            return !domain(count, 1).isEmpty();
         } catch (IllegalArgumentException e) {
             return false;
         }

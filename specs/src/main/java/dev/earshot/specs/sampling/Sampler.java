@@ -1,5 +1,6 @@
 package dev.earshot.specs.sampling;
 
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
@@ -130,8 +131,17 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         return sample(first, done -> true, run -> {});
     }
 
+    private List<Object> domain() {
+        try {
+            return protocol.inputs().domain(values, n);
+        } catch (IllegalArgumentException e) {
+            // with this number of values there are too many inputs, or none
+            throw protocol.inputs().isKnown() ? new ProtocolException(e.getMessage(), e) : e;
+        }
+    }
+
     private Sample sample(int first, IntPredicate progress, Consumer<Lockstep<P>> observer) {
-        List<Object> domain = protocol.inputs().domain(values, n);
+        List<Object> domain = domain();
         List<Assumption<P>> given =
                 under.map(Sampler::assumed).orElse(protocol.spec().assumptions());
         ClaimWatch<P> claims = new ClaimWatch<>(protocol);

@@ -2,14 +2,17 @@ package dev.earshot.specs.sampling;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.types.RecordClass;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -73,7 +76,24 @@ final class Smaller {
         return Stream.concat(pairs, pids().map(PidSet::of))
                 .filter(gone -> gone.size() < n)
                 .flatMap(gone -> pids().filter(p -> !gone.contains(p))
-                        .flatMap(instead -> Stream.of(false, true).map(heard -> without(gone, instead, heard))));
+                        .flatMap(instead -> Stream.of(false, true).map(heard -> without(gone, instead, heard))))
+                .filter(smaller -> smaller.rounds().stream()
+                        .flatMap(round -> round.altered().stream())
+                        .allMatch(one -> isOfGroup(one.message(), smaller.n())));
+    }
+
+    /** Whether a message names only the first n processes; a trace with any other could not be read again. */
+    private static boolean isOfGroup(Object value, int n) {
+        if (value instanceof PidMap<?> map) {
+            return map.values().size() == n && map.values().stream().allMatch(each -> isOfGroup(each, n));
+        }
+        if (value instanceof Optional<?> option) {
+            return isOfGroup(option.orElse(null), n);
+        }
+        if (value instanceof Record) {
+            return Stream.of(RecordClass.of(value.getClass()).parts(value)).allMatch(part -> isOfGroup(part, n));
+        }
+        return value instanceof PidSet set ? set.bound() <= n : !(value instanceof Pid pid) || pid.index() < n;
     }
 
     private Schedule without(PidSet gone, Pid instead, boolean heardInstead) {
@@ -181,10 +201,12 @@ final class Smaller {
 
     /** With one input, everywhere or at one process, replaced by a value that comes earlier in the input type. */
     Stream<Schedule> lowerInputs() {
-        if (!inputs.isKnown()) {
+        List<Object> domain;
+        try {
+            domain = inputs.domain(n, n);
+        } catch (IllegalArgumentException e) {
             return Stream.empty();
         }
-        List<Object> domain = inputs.domain(n, n);
         Stream<Schedule> together = from.inputs().stream()
                 .distinct()
                 .flatMap(now -> lower(domain, now)

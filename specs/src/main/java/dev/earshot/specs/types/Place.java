@@ -76,9 +76,14 @@ public final class Place {
         return search(place -> place.expands() || such.test(place.type), Place::parts);
     }
 
+    /** The first place at which a type expands without end. */
+    public Optional<Place> expansion() {
+        return first(type -> false);
+    }
+
     /** Whether the type here holds itself with ever larger arguments, so that it holds infinitely many types. */
     public boolean expands() {
-        return type.isOvergrown();
+        return type.isOvergrown() && (type.kind() == Kind.RECORD || type.kind() == Kind.SEALED);
     }
 
     /** The first place at which a type holds itself, with the same arguments or with larger ones. */
