@@ -52,6 +52,28 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
                 : run.reading("a condition or claim of good phases of " + protocol.name(), () -> look(run));
     }
 
+    /**
+     * Checks a counterexample to induction for a good round: one round from a state that may be unreachable, whose
+     * violation has the bare name of the claim. Only a watch for that name alone looks for it.
+     */
+    Optional<Violation> checkAlone(Lockstep<P> run) {
+        for (GoodPhases<P> phases : protocol.spec().terminations()) {
+            List<GoodPhases.Link<P>> links = phases.links();
+            for (int i = 0; run.hasStepped() && i < links.size(); i++) {
+                GoodPhases.Link<P> link = links.get(i);
+                boolean isNext = (run.round() - 1 - i) % protocol.rounds().size() == 0;
+                if (isNext && !watched.test(phases.nameOf(link)) && watched.test(link.reached())) {
+                    Optional<Violation> violation =
+                            assumed(link.conditions(), run) ? check(link.reached(), link, run) : Optional.empty();
+                    if (violation.isPresent()) {
+                        return violation;
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     private Optional<Violation> look(Lockstep<P> run) {
         List<Under<P>> still = new ArrayList<>();
         if (!underWay.isEmpty() && assumed(protocol.spec().assumptions(), run)) {

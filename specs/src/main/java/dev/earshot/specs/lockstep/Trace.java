@@ -61,6 +61,9 @@ public record Trace(
                     run.checkOutputs();
                 }
                 violation = claims.check(run).or(() -> goodPhases.check(run));
+                if (violation.isEmpty() && schedule.start().isPresent()) {
+                    violation = goodPhases.checkAlone(run);
+                }
                 if (violation.isPresent() || done == schedule.rounds().size()) {
                     break;
                 }

@@ -1,0 +1,30 @@
+package dev.earshot.verifier;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.ThrowingClaimsTest.Sure;
+import dev.earshot.verifier.bytecode.Reader;
+import org.junit.jupiter.api.Test;
+
+class GoodRoundReplayTest {
+    @Test
+    void the_counterexample_to_a_good_round_replays() {
+        Protocol<Sure> protocol = Protocol.of(
+                Sure::new,
+                spec -> spec.termination("termination")
+                        .when(PerRound.complete())
+                        .then("sure", g -> g.forAll(p -> p.isSure)));
+
+        Report report = new Verifier(Options.usual().validating(50), Progress.none(), Reader.create()).verify(protocol);
+
+        assertThat(report.claims().get(0).verdict()).isInstanceOfSatisfying(Verdict.NotInductive.class, verdict -> {
+            Trace step = verdict.step();
+            assertThat(Trace.execute(protocol, step.schedule(), "sure").violation())
+                    .isPresent()
+                    .isEqualTo(step.violation());
+        });
+    }
+}
