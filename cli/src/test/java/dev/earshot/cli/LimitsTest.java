@@ -93,6 +93,14 @@ class LimitsTest {
     }
 
     @Test
+    void a_budget_of_time_holds_while_the_initial_states_of_many_values_are_listed() {
+        Ran ran = Ran.in(folder, "explore OneThirdRule --n 3 --values 2000 --budget time=100ms".split(" ", -1));
+
+        assertThat(ran.exit()).isEqualTo(2);
+        assertThat(ran.both()).contains("undecided: more than ");
+    }
+
+    @Test
     void a_trace_of_more_processes_than_the_heap_holds_is_refused() throws IOException {
         Files.writeString(folder.resolve("wide.json"), """
                 {"#meta": {"earshot": {"version": 1, "protocol": "x", "parameters": {}, "coordinators": [], "coins": [],

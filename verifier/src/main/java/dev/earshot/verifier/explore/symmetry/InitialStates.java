@@ -26,6 +26,9 @@ public final class InitialStates {
     /** The states of so many last processes are few enough to be gone through whatever the time. */
     private static final int LAST_UNCHECKED = 12;
 
+    /** With more initial states of a process than this, the last processes take long too. */
+    private static final int FEW_STATES = 8;
+
     private InitialStates() {}
 
     /**
@@ -148,7 +151,7 @@ public final class InitialStates {
             consumer.accept(state);
             return;
         }
-        if (p > 0 && p == layout.n() - LAST_UNCHECKED) {
+        if ((p > 0 && p == layout.n() - LAST_UNCHECKED) || locals[p].length > FEW_STATES) {
             plan.deadline().check();
         }
         for (int local : locals[p]) {
