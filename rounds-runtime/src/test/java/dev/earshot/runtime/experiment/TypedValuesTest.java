@@ -76,7 +76,7 @@ class TypedValuesTest {
         Path file = Files.writeString(folder.resolve("x.yaml"), "#".repeat(1_000_001));
 
         assertThatThrownBy(() -> ExperimentFile.read(file, "x.yaml"))
-                .hasMessage("'x.yaml' has more than 1 MB, which is the limit");
+                .hasMessage("x.yaml has more than 1 MB, which is the limit");
         assertThatThrownBy(() -> first("crash: p0" + " + p0".repeat(2000)))
                 .hasMessage("x.yaml:2: a value of crash is longer than 10000 characters, which is the limit");
         assertThatThrownBy(() -> first("n: " + "[".repeat(50_000))).isInstanceOf(BadExperimentException.class);

@@ -44,7 +44,7 @@ public final class ExperimentFile {
             return read(name, TextFile.read(file, MAX_BYTES));
         } catch (IllegalArgumentException e) {
             throw new BadExperimentException(
-                    List.of(String.valueOf(e.getMessage()).replace(file.toString(), name)));
+                    List.of(String.valueOf(e.getMessage()).replace("'" + file + "'", name)));
         }
     }
 
