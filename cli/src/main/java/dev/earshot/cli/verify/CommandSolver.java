@@ -109,14 +109,15 @@ public final class CommandSolver implements SecondSolver, AutoCloseable {
         running.add(process);
         try {
             process.getOutputStream().close();
-            long start = System.nanoTime();
+            long waited = 0;
             boolean ended;
             do {
                 ended = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                waited += POLL_MILLIS;
                 if (Files.size(said) > OUTPUT) {
                     throw new SecondSolverException("it prints more than " + (OUTPUT >> 20) + " MB");
                 }
-                if (!ended && System.nanoTime() - start >= limit.toNanos()) {
+                if (!ended && waited >= limit.toMillis()) {
                     throw new SecondSolverException("no answer within " + limit.toSeconds() + " s");
                 }
             } while (!ended);
