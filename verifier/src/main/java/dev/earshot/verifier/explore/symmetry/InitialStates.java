@@ -2,6 +2,7 @@ package dev.earshot.verifier.explore.symmetry;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.explore.question.ExplorationOptions.Budget;
 import dev.earshot.verifier.explore.state.BeyondLimits;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
@@ -28,6 +29,9 @@ public final class InitialStates {
 
     /** With more initial states of a process than this, the last processes take long too. */
     private static final int FEW_STATES = 8;
+
+    /** So many initial states take no time, whatever the budget. */
+    private static final int ALWAYS_ENUMERATED = 1 << 12;
 
     private InitialStates() {}
 
@@ -114,7 +118,32 @@ public final class InitialStates {
                 refuseUnlike(locals, first);
             }
             tryValues(plan, byInput);
+            // inputs that init does not tell apart give one state
+            Arrays.setAll(locals, p -> Arrays.stream(locals[p]).distinct().toArray());
+            requireWithinBudget(plan, locals);
             assign(plan, locals, state, 0, consumer);
+        }
+    }
+
+    /**
+     * Initial states are enumerated before a search looks at its budget, and inputs such as sets give very many.
+     *
+     * @throws BeyondLimits if they take more steps than the budget has, or are more states even up to renaming
+     */
+    private static void requireWithinBudget(SearchSpace<?> plan, int[][] locals) {
+        Budget budget = plan.setup().options().budget();
+        double states = 1;
+        double renamings = 1;
+        for (int p = 0; p < locals.length; p++) {
+            states *= locals[p].length;
+            renamings *= p + 1;
+        }
+        for (int v = plan.permutesValues() ? plan.setup().domain().size() : 1; v > 1; v--) {
+            renamings *= v;
+        }
+        if (states > ALWAYS_ENUMERATED && (states > budget.steps() || states / renamings > budget.states())) {
+            throw new BeyondLimits("the initial states alone exceed the budget: each of " + locals.length
+                    + " processes starts in one of " + locals[0].length + " states");
         }
     }
 
