@@ -9,11 +9,13 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.ClaimWatch;
+import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.GlobalState;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
+import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.formula.MailboxOperator;
@@ -134,18 +136,19 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                     + ", with which no process can be made: " + e.getMessage() + "; a constraint can exclude them");
         }
         boolean isWaiting = obligation.name().startsWith(Obligations.ENOUGH + " ");
-        boolean isOfInit = obligation.name().startsWith(Obligations.INIT + " ");
+        boolean isOfInit = obligation.name().startsWith(Obligations.INIT + " ")
+                && system.initial().defined().stream().anyMatch(each -> isAbout(obligation, each));
         if (obligation.kind() == Kind.IN_RANGE || isOfInit || isWaiting || isAboutCondition(obligation)) {
             return new Execution.Undefined(
                     isOfInit
-                            ? "it is false for the inputs " + decoding.inputs()
+                            ? "it is false for the inputs " + shown(decoding.inputs())
                             : "it is false in "
                                     + (obligation.name().startsWith("given \"")
                                             ? "an initial state"
                                             : "a state that satisfies the invariants")
                                     + ", of " + decoding.n()
                                     + (decoding.n() == 1 ? " process: " : " processes: ")
-                                    + decoding.states(Tense.NOW)
+                                    + shown(decoding.states(Tense.NOW))
                                     + (isWaiting
                                             ? ", which have heard of "
                                                     + decoding.heardOf(
@@ -181,6 +184,20 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                         .anyMatch(kind -> obligation.name().startsWith(kind + " \""));
     }
 
+    /** The values as text, also if their {@code toString} is the author's and fails. */
+    private static String shown(List<?> values) {
+        try {
+            return values.toString();
+        } catch (RuntimeException | Error e) {
+            Thrown.refuseOfMachine(e);
+            return "values whose toString() threw " + Thrown.text(e);
+        }
+    }
+
+    private static boolean isAbout(Obligation obligation, Definedness operation) {
+        return operation.where().equals(obligation.where()) && obligation.name().contains(operation.what());
+    }
+
     /** Whether its hypotheses say what the round does, as those for the code of a step claim do. */
     private boolean assumesRound(Obligation obligation) {
         return obligation.consistent().contains(new Premises(system).relationOf(obligation.round()));
@@ -188,7 +205,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
 
     private static boolean isAboutState(Obligation obligation) {
         boolean ofClaim =
-                obligation.name().startsWith("claim ") || obligation.name().startsWith("start \"");
+                obligation.name().startsWith("claim \"") || obligation.name().startsWith("start \"");
         boolean ofOutput = obligation.name().startsWith(Obligations.OUTPUT + " ");
         return obligation.kind() == Kind.DEFINED && (ofClaim || ofOutput);
     }
@@ -225,7 +242,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             violation = Optional.of(
                     new Violation(Violation.DEFINEDNESS, null, e.round() + 1, List.of(e.process()), e.getMessage()));
         }
-        boolean differs = run.hasStepped() && !states.get(1).equals(decoding.states(Tense.AFTER));
+        boolean differs = run.hasStepped() && Content.differ(states.get(1), decoding.states(Tense.AFTER));
         try {
             if (violation.isEmpty()) {
                 violation = goal(obligation, protocol, run);
@@ -261,8 +278,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     /** Whether the code throws whenever the operation is not defined. */
     private static boolean isExact(Obligation obligation, RoundRelation relation) {
         return relation.defined().stream()
-                .filter(each -> each.where().equals(obligation.where())
-                        && obligation.name().contains(each.what()))
+                .filter(each -> isAbout(obligation, each))
                 .allMatch(Definedness::exact);
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.session;
 
+import dev.earshot.specs.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -75,6 +76,9 @@ public final class Workers implements AutoCloseable {
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;
+            }
+            if (e.getCause() instanceof ProtocolException ofAuthor) {
+                throw ofAuthor;
             }
             throw new AssertionError("an obligation could not be worked on", e.getCause());
         } catch (InterruptedException e) {
