@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The engine's view of a process: a process bound to its identity, moved from round to round. Not for authors.
@@ -68,6 +69,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
     @SuppressWarnings("unchecked")
     public void init(Object input) {
         RoundProcess<Object, ?> it = (RoundProcess<Object, ?>) process;
+        Heartbeat.beat();
         it.initialising = true;
         try {
             it.init(input);
@@ -125,6 +127,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
     public void update(Mailbox<Object> in) {
         RoundProcess<?, ?> it = process;
         requireBelowLimit(it.round + 1);
+        Heartbeat.beat();
         it.updating = true;
         try {
             Round<Object> round = rounds[index];
@@ -218,5 +221,30 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         public static final int ROUNDS = 1 << 30;
 
         private Limits() {}
+    }
+
+    /** Tells a watchdog that engines go on calling an author's code, so that many slow calls are not taken for one. */
+    public static final class Heartbeat {
+        private static final AtomicLong COUNT = new AtomicLong();
+
+        /** Engines only read this until a watchdog asks, so that their threads do not contend. */
+        private static volatile boolean isAsked;
+
+        private Heartbeat() {}
+
+        /** To be called before an author's code is. */
+        public static void beat() {
+            if (isAsked) {
+                isAsked = false;
+                COUNT.incrementAndGet();
+            }
+        }
+
+        /** A number that differs from the one given last if there was a beat since. */
+        public static long count() {
+            long count = COUNT.get();
+            isAsked = true;
+            return count;
+        }
     }
 }

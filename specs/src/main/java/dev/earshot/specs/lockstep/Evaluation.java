@@ -2,6 +2,7 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.Global;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProcessHost.Heartbeat;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class Evaluation {
      * @throws ProtocolException that names it, if its code threw
      */
     public static boolean holds(String claim, StackTraceElement where, int round, BooleanSupplier value) {
+        Heartbeat.beat();
         try {
             return value.getAsBoolean();
         } catch (Throwable e) {

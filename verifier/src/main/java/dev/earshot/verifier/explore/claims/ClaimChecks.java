@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore.claims;
 
 import dev.earshot.specs.PairClaim;
+import dev.earshot.specs.ProcessHost.Heartbeat;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
@@ -222,6 +223,7 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
         int round = state[StateLayout.ROUND] + shift;
         pool.coordinated(rounds.phase(round), layout.coordinatorOf(state), -1);
         pool.fill(now, round, layout.aliveOf(state), state, layout.locals());
+        Heartbeat.beat();
         try {
             boolean holds = claim.holds(now);
             checkAsked();
@@ -347,6 +349,7 @@ public final class ClaimChecks<P extends RoundProcess<?, ?>> {
         if (shift == 0) {
             remembered.start(from, to);
         }
+        Heartbeat.beat();
         try {
             boolean holds = it.claim().holds(before, now);
             checkAsked();
