@@ -2,71 +2,111 @@ package dev.earshot.verifier.random;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.verifier.bytecode.Compilers;
-import java.io.IOException;
-import java.nio.file.Files;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.explore.answer.Exploration;
+import dev.earshot.verifier.random.Trial.Event;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What is proved of random protocols is true of the runs of small groups, which exploring goes through, and of random runs of
- * larger ones; and nothing that they do is an error of Earshot. The verifier reads the code, the others run it.
+ * No random protocol causes an internal error or a hang, and the verifier, the explorer and lock-step agree on each. The
+ * verifier reads the code, the others run it. {@code -Dseeds.first=50000 -Dseeds.count=2000} chooses other protocols.
  */
 class RandomProtocolsTest {
     @TempDir
     Path folder;
 
     @Test
-    void what_is_proved_of_random_protocols_is_true_of_their_runs() throws Exception {
-        assertTrue(6, 6);
+    void the_engines_agree_on_protocols_over_all_types() throws Exception {
+        assertAgreement(Subject::typed, 0, 8);
     }
 
-    /** Other ones than these with {@code -Dseeds.first=50000 -Dseeds.count=2000}. */
+    @Test
+    void the_engines_agree_on_protocols_whose_claims_mirror_their_code() throws Exception {
+        assertAgreement(Subject::logical, 6, 6);
+    }
+
     @Tag("heavy")
     @Test
-    void what_is_proved_of_many_random_protocols_is_true_of_their_runs() throws Exception {
-        assertTrue(Long.getLong("seeds.first", 1_000), Integer.getInteger("seeds.count", 300));
+    void the_engines_agree_on_many_protocols() throws Exception {
+        assertAgreement(Subject::typed, 1_000, 500);
+        assertAgreement(Subject::logical, 1_000, 300);
     }
 
     /**
-     * Tries the protocols of so many seeds. That many claims are proved and many refuted shows that the comparison is one; that
-     * the runs find those false that were refuted shows that they would find others.
+     * That many claims are proved and many refuted shows that the comparison is one. That runs confirm the refutations shows
+     * that they would contradict a wrong proof. Seeds that are chosen by hand may be too few for such shares.
      */
-    private void assertTrue(long first, int count) throws IOException, ClassNotFoundException {
-        List<Path> sources = new ArrayList<>();
-        for (long seed = first; seed < first + count; seed++) {
-            Path source = folder.resolve(RandomSource.name(seed) + ".java");
-            sources.add(Files.writeString(source, new RandomSource(seed).text()));
+    private void assertAgreement(LongFunction<Subject> generator, long first, int usual) throws Exception {
+        int count = Integer.getInteger("seeds.count", usual);
+
+        Campaign campaign =
+                new Campaign(new Engines(), folder).run(generator, Long.getLong("seeds.first", first), count);
+
+        assertThat(campaign.failures).isEmpty();
+        if (count >= usual) {
+            int refuted = campaign.count(Verdict.Refuted.class);
+            assertThat(5 * campaign.refusals.size()).as("%s", campaign.refusals).isLessThanOrEqualTo(count);
+            assertThat(campaign.count(Verdict.Proved.class)).as("%s", campaign).isGreaterThan(count);
+            assertThat(3 * refuted).as("%s", campaign).isGreaterThan(count);
+            assertThat(campaign.count(Event.HOLDS)).as("%s", campaign).isGreaterThan(count);
+            assertThat(2 * campaign.count(Event.CONFIRMED)).as("%s", campaign).isGreaterThan(refuted);
         }
-        ClassLoader classes = Compilers.javac(sources, Files.createDirectories(folder.resolve("classes")));
-        Map<String, Integer> outcomes = new TreeMap<>();
-        int caught = 0;
-        int refused = 0;
-        for (long seed = first; seed < first + count; seed++) {
-            Class<?> type = classes.loadClass(RandomSource.name(seed));
-            Trial trial = Trial.of(type, new RandomSource(seed).hasParameter(), seed);
-            assertThat(trial.wrong())
-                    .as("proved, and false in a run, seed " + seed)
-                    .isEmpty();
-            trial.outcomes().forEach((outcome, claims) -> outcomes.merge(outcome, claims, Integer::sum));
-            caught += trial.caught();
-            refused += trial.refusals().isEmpty() ? 0 : 1;
-        }
-        int claims = outcomes.values().stream().mapToInt(Integer::intValue).sum();
-        int refuted = outcomes.getOrDefault("Refuted", 0);
-        assertThat(4 * outcomes.getOrDefault("Proved", 0))
-                .as(outcomes.toString())
-                .isGreaterThan(claims);
-        assertThat(4 * (refuted + outcomes.getOrDefault("NotInductive", 0)))
-                .as(outcomes.toString())
-                .isGreaterThan(claims);
-        assertThat(2 * caught).as("caught, of " + refuted).isGreaterThan(refuted);
-        assertThat(10 * refused).as("refused").isLessThanOrEqualTo(2 * count);
+    }
+
+    @Test
+    void a_verifier_that_forgets_message_loss_is_caught() throws Exception {
+        Engines faulty = new Engines() {
+            @Override
+            Report verify(Protocol<?> protocol) {
+                return super.verify(withoutLoss(protocol));
+            }
+        };
+
+        assertThat(faults(faulty)).anyMatch(fault -> fault.startsWith("proved, and false in a run"));
+    }
+
+    @Test
+    void an_explorer_that_forgets_message_loss_is_caught() throws Exception {
+        Engines faulty = new Engines() {
+            @Override
+            Exploration explore(Protocol<?> protocol, int n) {
+                return super.explore(withoutLoss(protocol), n);
+            }
+        };
+
+        assertThat(faults(faulty))
+                .anyMatch(fault -> fault.startsWith("explored, and contradicted by a random run"))
+                .anyMatch(fault -> fault.startsWith("explored, and contradicted by verify"));
+    }
+
+    /** The faults that are found with two protocols which have a claim about loss, and assume nothing. */
+    private List<String> faults(Engines engines) throws Exception {
+        List<Subject> subjects = LongStream.range(0, 100)
+                .mapToObj(Subject::typed)
+                .filter(subject -> subject.source().contains("g.heardCount(one) == g.n()"))
+                .filter(subject -> !subject.source().contains("spec.assume")
+                        && subject.refusedFor().isEmpty())
+                .toList();
+        return new Campaign(engines, folder)
+                .run(i -> subjects.get((int) i), 0, 2).failures.stream()
+                        .flatMap(failure -> failure.faults().stream())
+                        .toList();
+    }
+
+    private static <P extends RoundProcess<?, ?>> Protocol<P> withoutLoss(Protocol<P> protocol) {
+        return protocol.withClaims(spec -> {
+            spec.include(protocol.spec(), name -> true);
+            spec.assume("no loss", PerRound.<P>complete().claim());
+        });
     }
 }

@@ -1,0 +1,30 @@
+package dev.earshot.verifier.random;
+
+import dev.earshot.verifier.random.typed.TypedSource;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The source of the protocol of a seed.
+ *
+ * @param name of its class
+ * @param refusedFor what a refusal must name, if it has a type that is not supported
+ */
+record Subject(long seed, String name, String source, List<String> parameters, Optional<String> refusedFor) {
+    /** A protocol of few types, whose claims mirror its operations on the mailbox. */
+    static Subject logical(long seed) {
+        RandomSource source = new RandomSource(seed);
+        return new Subject(
+                seed,
+                RandomSource.name(seed),
+                source.text(),
+                source.hasParameter() ? List.of("f") : List.of(),
+                Optional.empty());
+    }
+
+    /** A protocol over all types, with all kinds of claims. */
+    static Subject typed(long seed) {
+        TypedSource source = new TypedSource("Typed" + seed, seed);
+        return new Subject(seed, "Typed" + seed, source.text(), source.parameters(), source.refusedFor());
+    }
+}
