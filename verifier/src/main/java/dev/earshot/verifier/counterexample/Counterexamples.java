@@ -224,6 +224,10 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         Lockstep<P> run;
         try {
             run = schedule.start(protocol);
+            if (obligation.kind() == Kind.KEPT) {
+                // a state in which the invariant throws does not satisfy it, whatever its formula says
+                goal(obligation, protocol, run);
+            }
         } catch (ProtocolException e) {
             return new Execution.Undefined("in the counterexample found among " + decoding.n()
                     + " processes an operation is not defined: " + e.getMessage());
