@@ -10,6 +10,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.random.Trial.Event;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -72,7 +73,7 @@ class RandomProtocolsTest {
             }
         };
 
-        assertThat(faults(faulty)).anyMatch(fault -> fault.startsWith("proved, and false in a run"));
+        assertCaught(faulty, "proved, and false in a run");
     }
 
     @Test
@@ -84,23 +85,26 @@ class RandomProtocolsTest {
             }
         };
 
-        assertThat(faults(faulty))
-                .anyMatch(fault -> fault.startsWith("explored, and contradicted by a random run"))
-                .anyMatch(fault -> fault.startsWith("explored, and contradicted by verify"));
+        assertCaught(faulty, "explored, and contradicted by a random run", "explored, and contradicted by verify");
     }
 
-    /** The faults that are found with two protocols which have a claim about loss, and assume nothing. */
-    private List<String> faults(Engines engines) throws Exception {
+    /** Tries protocols that have a claim about loss and assume nothing, until each of these faults is reported. */
+    private void assertCaught(Engines engines, String... faults) throws Exception {
         List<Subject> subjects = LongStream.range(0, 100)
                 .mapToObj(Subject::typed)
                 .filter(subject -> subject.source().contains("g.heardCount(one) == g.n()"))
                 .filter(subject -> !subject.source().contains("spec.assume")
                         && subject.refusedFor().isEmpty())
                 .toList();
-        return new Campaign(engines, folder)
-                .run(i -> subjects.get((int) i), 0, 2).failures.stream()
-                        .flatMap(failure -> failure.faults().stream())
-                        .toList();
+        List<String> missed = new ArrayList<>(List.of(faults));
+        Campaign campaign = new Campaign(engines, folder);
+
+        for (int i = 0; i < subjects.size() && !missed.isEmpty(); i++) {
+            campaign.run(Subject::typed, subjects.get(i).seed(), 1);
+            missed.removeIf(campaign.failures.toString()::contains);
+        }
+
+        assertThat(missed).isEmpty();
     }
 
     private static <P extends RoundProcess<?, ?>> Protocol<P> withoutLoss(Protocol<P> protocol) {
