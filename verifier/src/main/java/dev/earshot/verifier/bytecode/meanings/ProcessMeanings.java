@@ -58,14 +58,14 @@ final class ProcessMeanings {
     private static Term phase(Call call) {
         View view = self(call).view();
         if (view.phase() == null) {
-            throw new Unreadable(call.name() + "() where there is no phase yet; use it from init() on", call.name());
+            throw new Unreadable(call.name() + "() where there is no phase yet; use it from init on", call.name());
         }
         return view.phase();
     }
 
     static Term round(Call call, View view) {
         if (view.phase() == null) {
-            throw new Unreadable("round() where there is no round yet; use it from init() on", "round");
+            throw new Unreadable("round() where there is no round yet; use it from init on", "round");
         }
         int perPhase = call.machine().model.roundsPerPhase();
         return Terms.add(Terms.mul(perPhase, view.phase()), Terms.integer(view.round()));
