@@ -87,6 +87,8 @@ final class Hocon implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderU
         if (bytes > MAX_BYTES) {
             throw refused("with its includes it has more than " + (MAX_BYTES >> 20) + " MiB, which is the limit");
         }
+        // HOCON ends lines at \n only, so a comment would swallow the rest of a file with \r alone
+        text = text.contains("\n") ? text : text.replace('\r', '\n');
         limits.checkText(file, text);
         open.push(file);
         try {

@@ -163,6 +163,13 @@ class GroupFileTest {
     }
 
     @Test
+    void lines_may_end_with_a_carriage_return_alone() throws IOException {
+        Path file = write("group.conf", (GROUP + "# a comment\ngroups = 2\n").replace('\n', '\r'));
+
+        assertThat(GroupConfig.read(file).groups()).isEqualTo(2);
+    }
+
+    @Test
     void local_includes_are_relative_to_the_file_that_has_them() throws IOException {
         write("parts/a.conf", "include \"b\"\ngroups = 2");
         write("parts/b.json", "{\"results\": 77}");
