@@ -83,12 +83,17 @@ public final class Place {
 
     /** Whether the type here holds itself with ever larger arguments, so that it holds infinitely many types. */
     public boolean expands() {
-        return type.isOvergrown() && (type.kind() == Kind.RECORD || type.kind() == Kind.SEALED);
+        return type.isOvergrown() && isDeclared();
+    }
+
+    /** Whether the parts come from a declaration, and not just from the arguments. Only such a type can hold itself. */
+    private boolean isDeclared() {
+        return type.kind() == Kind.RECORD || type.kind() == Kind.SEALED;
     }
 
     /** The first place at which a type holds itself, with the same arguments or with larger ones. */
     public Optional<Place> recursion() {
-        return search(place -> place.expands() || place.repeats(), Place::parts);
+        return search(place -> place.expands() || (place.isDeclared() && place.repeats()), Place::parts);
     }
 
     private boolean repeats() {
@@ -130,7 +135,7 @@ public final class Place {
             if (such.test(place)) {
                 return Optional.of(place);
             }
-            List<Place> parts = entered.add(place.type) ? next.apply(place) : List.of();
+            List<Place> parts = !place.isDeclared() || entered.add(place.type) ? next.apply(place) : List.of();
             for (int i = parts.size() - 1; i >= 0; i--) {
                 open.push(parts.get(i));
             }

@@ -2,11 +2,7 @@ package dev.earshot.verifier.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.specs.Mailbox;
-import dev.earshot.specs.Outbox;
 import dev.earshot.specs.PidMap;
-import dev.earshot.specs.Round;
-import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.slots.Slots;
 import dev.earshot.verifier.Options;
@@ -15,7 +11,6 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -55,38 +50,7 @@ class RecordConstructorsTest {
         }
     }
 
-    /** Tells a number, and is shown the largest that it hears. */
-    abstract static class Telling<I> extends RoundProcess<I, Integer> {
-        int x;
-
-        abstract void heard(int largest);
-
-        @Override
-        protected List<Round<?>> rounds() {
-            return List.of(new Tell());
-        }
-
-        @Override
-        protected Optional<Integer> output() {
-            return Optional.empty();
-        }
-
-        final class Tell extends Round<Integer> {
-            @Override
-            public void send(Outbox<Integer> out) {
-                out.broadcast(x);
-            }
-
-            @Override
-            public void update(Mailbox<Integer> in) {
-                if (!in.isEmpty()) {
-                    heard(in.max());
-                }
-            }
-        }
-    }
-
-    static final class Nested extends Telling<Integer> {
+    static final class Nested extends Listening<Integer> {
         Window plain = new Window(0, 0);
         Optional<Slots.Two<Positive>> slots = Optional.empty();
         PidMap<Reading> readings;
@@ -105,7 +69,7 @@ class RecordConstructorsTest {
         }
     }
 
-    static final class Negating extends Telling<Integer> {
+    static final class Negating extends Listening<Integer> {
         Negated flag = new Negated(true);
 
         @Override
@@ -119,7 +83,7 @@ class RecordConstructorsTest {
         }
     }
 
-    static final class Given extends Telling<Window> {
+    static final class Given extends Listening<Window> {
         Window window;
 
         @Override
@@ -131,7 +95,7 @@ class RecordConstructorsTest {
         void heard(int largest) {}
     }
 
-    static final class Named extends Telling<Name> {
+    static final class Named extends Listening<Name> {
         String name;
 
         @Override

@@ -1,0 +1,90 @@
+package dev.earshot.verifier.language;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.slots.Slots;
+import dev.earshot.verifier.bytecode.Reader;
+import java.math.BigInteger;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** Types without values, without a largest size, or with values beyond those of the logic's structures. */
+class UnusualTypesTest {
+    enum Never {}
+
+    record Stack<T>(T top, Optional<Stack<T>> below) {}
+
+    record Nest<T>(Optional<Nest<Slots.Two<T>>> rest) {}
+
+    record Square<T>(Slots.Four<Slots.Four<T>> cells) {}
+
+    abstract static class Keeping<T> extends Listening<Boolean> {
+        Optional<T> kept = Optional.empty();
+
+        @Override
+        protected void init(Boolean input) {}
+
+        @Override
+        void heard(int largest) {}
+    }
+
+    static final class Empty extends Keeping<Never> {}
+
+    static final class Stacked extends Keeping<Stack<Integer>> {}
+
+    static final class Nested extends Keeping<Nest<Integer>> {}
+
+    static final class Huge extends Keeping<Square<Square<Square<Integer>>>> {}
+
+    static final class Deep extends Keeping<Slots.Two<Slots.Two<Slots.Two<Slots.Two<Boolean>>>>> {}
+
+    static final class Growing extends Listening<Boolean> {
+        BigInteger size = BigInteger.ONE;
+
+        @Override
+        protected void init(Boolean input) {}
+
+        @Override
+        void heard(int largest) {
+            size = size.multiply(BigInteger.valueOf(1L << 40));
+        }
+    }
+
+    private static <P extends RoundProcess<?, ?>> String refusals(Supplier<P> maker) {
+        return Reader.create().read(Protocol.of(maker, spec -> {})).refusals().toString();
+    }
+
+    @Test
+    void an_enum_without_constants_is_refused_at_its_field() {
+        assertThat(refusals(Empty::new))
+                .containsPattern("UnusualTypesTest.java:\\d+: error: field kept: enum Never has no constants");
+    }
+
+    @Test
+    void a_generic_type_that_holds_itself_is_refused_with_the_path() {
+        assertThat(refusals(Stacked::new)).contains("field kept: type Stack holds itself (at Stack.below)");
+        assertThat(refusals(Nested::new)).contains("field kept: type Nest holds itself (at Nest.rest)");
+    }
+
+    @Test
+    void a_type_may_be_nested_in_its_arguments_up_to_a_number_of_parts() {
+        assertThat(refusals(Deep::new)).isEqualTo("[]");
+        assertThat(refusals(Huge::new)).contains("field kept: a value with more than 1000 parts");
+    }
+
+    @Test
+    void a_run_with_an_integer_beyond_long_refutes() {
+        Protocol<Growing> protocol = Protocol.of(
+                Growing::new,
+                spec -> spec.invariant(
+                        "small", g -> g.forAll(p -> p.size.compareTo(BigInteger.valueOf(1L << 62)) < 0)));
+
+        Trace run = Verdicts.refutation(protocol, "small").trace();
+
+        assertThat(run.states().get(2).get(0)).contains(BigInteger.TWO.pow(80));
+    }
+}
