@@ -2,6 +2,7 @@ package dev.earshot.cli;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.Watchdog;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.report.Exit;
@@ -13,6 +14,7 @@ import dev.earshot.specs.itf.MalformedFileException;
 import dev.earshot.verifier.smt.UnsupportedPlatformException;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
@@ -21,6 +23,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Runs a command: parses, answers, prints, and turns whatever happens into an exit code. */
 public final class Shell {
+    /** These run until they are stopped, and no watchdog ends them. */
+    private static final Set<String> SERVICES = Set.of("node", "worker", "watch");
+
     private Shell() {}
 
     /** Runs the command that the arguments name and gives its exit code, 0 to 4. */
@@ -93,7 +98,10 @@ public final class Shell {
             throw new InputException("no command is given; the commands are "
                     + String.join(", ", line.getSubcommands().keySet()) + "; see earshot --help");
         }
-        return ((Command) chosen.getCommand()).run(console);
+        Command command = (Command) chosen.getCommand();
+        return SERVICES.contains(chosen.getCommandName())
+                ? command.run(console)
+                : Watchdog.call(ClassPath::isOperators, () -> command.run(console));
     }
 
     private static int refuse(Console console, String message) {

@@ -143,7 +143,12 @@ public final class ClassPath {
         return Stream.of(thrown.getStackTrace())
                 .filter(frame -> !"java.base".equals(frame.getModuleName()))
                 .findFirst()
-                .filter(frame -> LOADER.equals(frame.getClassLoaderName()));
+                .filter(ClassPath::isOperators);
+    }
+
+    /** Whether the frame is one of the operator's code. */
+    public static boolean isOperators(StackTraceElement frame) {
+        return LOADER.equals(frame.getClassLoaderName());
     }
 
     /**
