@@ -2,11 +2,15 @@ package dev.earshot.verifier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.ThrowingClaimsTest.Sure;
 import dev.earshot.verifier.bytecode.Reader;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class GoodRoundReplayTest {
@@ -26,5 +30,20 @@ class GoodRoundReplayTest {
                     .isPresent()
                     .isEqualTo(step.violation());
         });
+    }
+
+    @Test
+    void a_run_is_replayed_for_one_claim_though_the_start_of_a_termination_throws() {
+        Protocol<Sure> protocol = Protocol.of(Sure::new, spec -> {
+            spec.property("unsure", g -> g.none(p -> p.isSure));
+            spec.termination("termination")
+                    .from("decided for true", g -> g.forAll(Sure::decision))
+                    .then("sure", g -> g.forAll(p -> p.isSure));
+        });
+        Schedule schedule = new Schedule(
+                Sure.class.getName(), Map.of(), List.of(true), List.of(), List.of(), List.of(HeardOfSets.complete(1)));
+
+        assertThat(Trace.execute(protocol, schedule, "unsure").violation())
+                .hasValueSatisfying(violation -> assertThat(violation.claim()).isEqualTo("unsure"));
     }
 }

@@ -95,13 +95,18 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
         }
         if (run.round() % protocol.rounds().size() == 0) {
             for (GoodPhases<P> phases : protocol.spec().terminations()) {
-                if (canStart(phases, run)) {
+                if (isWatched(phases) && canStart(phases, run)) {
                     still.add(new Under<>(phases, phases.links(), run.round(), 0));
                 }
             }
         }
         underWay = still;
         return Optional.empty();
+    }
+
+    /** The code of other terminations is not run, since it may throw where the watched claim does not. */
+    private boolean isWatched(GoodPhases<P> phases) {
+        return phases.links().stream().map(phases::nameOf).anyMatch(watched);
     }
 
     private Optional<Violation> check(String name, GoodPhases.Link<P> link, Lockstep<P> run) {
