@@ -62,7 +62,7 @@ class InitialBudgetTest {
                 .isInstanceOfSatisfying(
                         Exploration.Exhausted.class,
                         exhausted -> assertThat(exhausted.why())
-                                .isEqualTo("the initial states alone exceed the budget: each of 6 processes starts in"
+                                .isEqualTo("more than the budget in initial states alone: each of 6 processes starts in"
                                         + " one of 64 states"));
     }
 }

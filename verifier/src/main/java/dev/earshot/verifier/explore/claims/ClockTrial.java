@@ -27,6 +27,9 @@ public final class ClockTrial<P extends RoundProcess<?, ?>> {
     private static final int RUNS = 60;
     private static final int MOST_SUCCESSORS = 20_000;
 
+    /** All runs together have at most so many successors for each state of the budget. */
+    private static final double SUCCESSORS_PER_STATE = 10_000;
+
     private final SearchSpace<P> plan;
     private final PhaseClocks<P> clocks;
     private final Expander<P> expander;
@@ -35,6 +38,7 @@ public final class ClockTrial<P extends RoundProcess<?, ?>> {
     private final List<GoodPhasesTrial> goodPhases;
     private final Random random = new Random(17);
     private int[] picked;
+    private long allSuccessors;
 
     /** @param plan one that keeps the number of the round */
     public ClockTrial(SearchSpace<P> plan, int[] fields, LocalStep<P> step) {
@@ -55,6 +59,8 @@ public final class ClockTrial<P extends RoundProcess<?, ?>> {
     /** Whether no difference was seen. */
     public boolean succeeds(List<int[]> initialStates) {
         int rounds = phases(plan.setup().n()) * plan.rounds().perPhase();
+        double affordable =
+                SUCCESSORS_PER_STATE * plan.setup().options().budget().states();
         try {
             for (int run = 0; run < RUNS; run++) {
                 int[] state =
@@ -63,7 +69,7 @@ public final class ClockTrial<P extends RoundProcess<?, ?>> {
                     plan.deadline().check();
                     int[] moved = state.clone();
                     clocks.normalise(moved);
-                    if (!lookAlike(moved, state)) {
+                    if (!lookAlike(moved, state) || allSuccessors > affordable) {
                         return false;
                     }
                     state = picked;
@@ -144,6 +150,7 @@ public final class ClockTrial<P extends RoundProcess<?, ?>> {
                 if (++count[0] > MOST_SUCCESSORS) {
                     throw new TooManySuccessors();
                 }
+                allSuccessors++;
                 int[] to = successor.clone();
                 if (random.nextInt(count[0]) == 0) {
                     picked = to.clone();

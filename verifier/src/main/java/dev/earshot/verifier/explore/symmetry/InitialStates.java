@@ -142,7 +142,7 @@ public final class InitialStates {
             renamings *= v;
         }
         if (states > ALWAYS_ENUMERATED && (states > budget.steps() || states / renamings > budget.states())) {
-            throw new BeyondLimits("the initial states alone exceed the budget: each of " + locals.length
+            throw new BeyondLimits("more than the budget in initial states alone: each of " + locals.length
                     + " processes starts in one of " + locals[0].length + " states");
         }
     }
