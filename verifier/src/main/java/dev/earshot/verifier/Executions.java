@@ -195,11 +195,14 @@ final class Executions<P extends RoundProcess<?, ?>> {
         } catch (JavaValues.Rejected | ArithmeticException e) {
             return Optional.empty();
         }
-        return defined(() -> loader.load(schedule.parameters())
-                        .brokenConstraint(schedule.n(), schedule.coordination())
-                        .isPresent()
-                ? Optional.empty()
-                : execution.apply(schedule));
+        return defined(() -> isAllowed(schedule) ? execution.apply(schedule) : Optional.empty());
+    }
+
+    /** Whether the code of the constraints and the given conditions accepts the start, as their formulas did. */
+    private boolean isAllowed(Schedule schedule) {
+        Protocol<P> instance = loader.load(schedule.parameters());
+        return instance.brokenConstraint(schedule.n(), schedule.coordination()).isEmpty()
+                && schedule.brokenAssumption(instance, List.of()).isEmpty();
     }
 
     /** The search for one run. */

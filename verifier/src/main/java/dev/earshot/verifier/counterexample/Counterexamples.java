@@ -224,9 +224,11 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         Lockstep<P> run;
         try {
             run = schedule.start(protocol);
+            // a state in which a hypothesis throws does not satisfy it, whatever its formula says
             if (obligation.kind() == Kind.KEPT) {
-                // a state in which the invariant throws does not satisfy it, whatever its formula says
                 goal(obligation, protocol, run);
+            } else if (obligation.kind() == Kind.INITIAL) {
+                protocol.brokenGiven(run.now());
             }
         } catch (ProtocolException e) {
             return new Execution.Undefined("in the counterexample found among " + decoding.n()
