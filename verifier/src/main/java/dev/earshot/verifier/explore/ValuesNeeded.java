@@ -62,7 +62,7 @@ public final class ValuesNeeded {
     public int usual() {
         int values = USUAL;
         int most = Math.max(MOST_INPUTS, needed);
-        while (values < needed && size(values) <= most && size(values + 1) > 0 && size(values + 1) <= most) {
+        while (values < needed && size(values) <= most && size(values + 1) > size(values) && size(values + 1) <= most) {
             values++;
         }
         return values;
@@ -82,7 +82,7 @@ public final class ValuesNeeded {
                 : Optional.empty();
     }
 
-    /** How many inputs are made of so many values; none if a constructor rejects one. */
+    /** How many inputs are made of so many values; none if a constructor rejects all. */
     private int size(int values) {
         try {
             return inputs.domain(values, n).size();

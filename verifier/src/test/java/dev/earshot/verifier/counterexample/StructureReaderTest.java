@@ -10,7 +10,6 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.junit.Earshot;
-import dev.earshot.verifier.junit.Expectation;
 import dev.earshot.verifier.junit.Verification;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,10 +24,10 @@ class StructureReaderTest {
 
     @Test
     void a_record_that_its_constructor_does_not_make_is_no_counterexample() {
-        ECHO.assertExpected(Expectation.unknown("ranges are not empty"));
         assertThat(ECHO.report().claims())
-                .anySatisfy(claim -> assertThat(claim.verdict().toString())
-                        .contains("there is a record that its constructor does not make: "));
+                .filteredOn(claim -> claim.name().equals("ranges are not empty"))
+                .extracting(claim -> claim.verdict())
+                .containsExactly(new Verdict.Given(List.of("nobody knows of itself"), true));
     }
 
     /** Counts rounds modulo ten, while coordinators change. */
