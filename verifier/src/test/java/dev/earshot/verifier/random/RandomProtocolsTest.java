@@ -36,11 +36,11 @@ class RandomProtocolsTest {
         assertAgreement(Subject::logical, 6, 6);
     }
 
-    /** An invariant, a start or a given condition that throws where its formula is true, and very many successors. */
+    /** An invariant, a start or a given condition that throws where its formula is true, and very many successors or lies. */
     @Tag("heavy")
     @Test
     void the_engines_agree_on_protocols_whose_premises_throw_or_whose_states_abound() throws Exception {
-        List<Long> seeds = List.of(6L, 203L, 465L, 533L);
+        List<Long> seeds = List.of(6L, 203L, 465L, 533L, 649L);
 
         Campaign campaign =
                 new Campaign(new Engines(), folder).run(i -> Subject.typed(seeds.get((int) i)), 0, seeds.size());
