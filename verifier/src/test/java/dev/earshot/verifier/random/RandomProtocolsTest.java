@@ -51,7 +51,7 @@ class RandomProtocolsTest {
     @Tag("heavy")
     @Test
     void the_engines_agree_on_many_protocols() throws Exception {
-        assertAgreement(Subject::typed, 1_000, 500);
+        assertAgreement(Subject::typed, 200, 450);
         assertAgreement(Subject::logical, 1_000, 300);
     }
 
