@@ -30,6 +30,8 @@ import java.util.stream.Collectors;
  */
 final class Meeting<P extends RoundProcess<?, ?>> {
     private static final long MEMORY = 1L << 28;
+    /** The budget of steps for each state of the budget; one state may have millions of successors and lies. */
+    private static final long STEPS = 20_000;
     /** How many phases are explored first; states of later ones can stand for each other. */
     private static final int PHASES = 2;
 
@@ -49,7 +51,7 @@ final class Meeting<P extends RoundProcess<?, ?>> {
      */
     Meeting(Instances<P> instances, long states, BooleanSupplier cancelled) {
         this.instances = instances;
-        this.budget = new Budget(states, MEMORY, Optional.empty());
+        this.budget = new Budget(states, MEMORY, Optional.empty(), STEPS * states);
         this.cancelled = cancelled;
     }
 

@@ -5,6 +5,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** The deadline of one exploration, counted from its start and shared by all its searches. */
 public final class Deadline {
+    /** The search for a shortest run takes whole rounds, and may have so many times the steps. */
+    private static final long SHORTEST = 25;
+
     private final ExplorationOptions options;
     private final long started = System.nanoTime();
     private final AtomicLong steps = new AtomicLong();
@@ -42,6 +45,20 @@ public final class Deadline {
         long most = options.budget().steps();
         if (steps.addAndGet(more) > most) {
             throw new Passed("more than " + most + " steps");
+        }
+        check();
+    }
+
+    /**
+     * Checks the search for the shortest run to a finding. It follows a search that may have spent all steps, so it
+     * has a budget of its own.
+     *
+     * @param done its steps so far
+     * @throws Passed if the deadline has passed, or there were too many steps
+     */
+    public void checkShortest(long done) {
+        if (done / SHORTEST > options.budget().steps()) {
+            throw new Passed("more than " + SHORTEST * options.budget().steps() + " steps");
         }
         check();
     }

@@ -47,6 +47,8 @@ public final class Shortest<P extends RoundProcess<?, ?>> {
     /** So many states take no time; a short run is shown whatever time is left. */
     private static final int STATES_UNTIL_CHECKED = 1024;
 
+    private static final int SUCCESSORS_UNTIL_CHECKED = 1 << 18;
+
     private final SearchSpace<P> plan;
     private final int n;
     private final LocalStep<P> step;
@@ -58,6 +60,7 @@ public final class Shortest<P extends RoundProcess<?, ?>> {
     private int fromIndex;
     private Step best;
     private long bestRank;
+    private long successors;
 
     public Shortest(SearchSpace<P> plan) {
         this.plan = plan;
@@ -146,6 +149,9 @@ public final class Shortest<P extends RoundProcess<?, ?>> {
             expander.expand(from, hearing.of(from), new Expander.Sink() {
                 @Override
                 public void next(int[] successor, int changed) {
+                    if (++successors % SUCCESSORS_UNTIL_CHECKED == 0) {
+                        plan.deadline().checkShortest(successors);
+                    }
                     int[] canonical = successor.clone();
                     int[] names = new int[n];
                     representative.make(canonical, names);

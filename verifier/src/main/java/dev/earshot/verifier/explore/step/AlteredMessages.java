@@ -19,6 +19,9 @@ final class AlteredMessages<P extends RoundProcess<?, ?>> {
     /** A map or a tree is not altered in more ways than this. */
     private static final int MOST_OF_SHAPE = 1 << 16;
 
+    /** Altered mailboxes are exponentially many, so they count as steps of the budget, so many at a time. */
+    private static final int UNTIL_CHECKED = 1 << 12;
+
     private final Setup<P> setup;
     private final LocalStep<P> step;
     /** By the place of the round in the phase, the numbers of its messages; null as long as nobody asked. */
@@ -32,6 +35,8 @@ final class AlteredMessages<P extends RoundProcess<?, ?>> {
 
     /** By the same place and the number of such a message, the numbers of all of its shape. */
     private final Map<List<Integer>, int[]> shapes = new HashMap<>();
+
+    private long given;
 
     AlteredMessages(Setup<P> setup, LocalStep<P> step) {
         this.setup = setup;
@@ -71,12 +76,15 @@ final class AlteredMessages<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private static void each(int[][] others, int[] mailbox, int from, int most, Runnable received) {
+    private void each(int[][] others, int[] mailbox, int from, int most, Runnable received) {
         for (int q = from; q < mailbox.length && most > 0; q++) {
             int sent = mailbox[q];
             for (int message : others[q]) {
                 if (message != sent) {
                     mailbox[q] = message;
+                    if (++given % UNTIL_CHECKED == 0) {
+                        step.deadline.spend(UNTIL_CHECKED);
+                    }
                     received.run();
                     each(others, mailbox, q + 1, most - 1, received);
                 }

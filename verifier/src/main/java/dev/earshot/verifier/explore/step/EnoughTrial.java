@@ -12,7 +12,6 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Thrown;
-import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.state.Chosen;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Refinement;
@@ -33,8 +32,6 @@ import java.util.Optional;
  * @param <P> the process
  */
 public final class EnoughTrial<P extends RoundProcess<?, ?>> {
-    private static final int ASKED_UNTIL_CHECKED = 1 << 12;
-
     private final Protocol<P> protocol;
     private final int n;
     private final StateLayout layout;
@@ -62,8 +59,6 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
     private final int[] received;
 
     private final AlteredMessages<P> alterations;
-    private final Deadline deadline;
-    private long alteredAsked;
 
     /** @param renamings by process, its new name, where a state stands for others */
     public EnoughTrial(SearchSpace<P> plan, LocalStep<P> step, List<int[]> renamings) {
@@ -76,7 +71,6 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
         this.byContents = plan.byContents();
         this.everyChoice = plan.setup().everyChoice();
         this.step = step;
-        this.deadline = plan.deadline();
         this.chosen = new Chosen(n, everyChoice, plan.kept());
         for (int p = 0; p < n; p++) {
             hosts.add(protocol.host(n, Pid.of(p), chosen, Coins.none()));
@@ -177,7 +171,7 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
                 }
                 ask(host);
                 if (protocol.isAltered()) {
-                    alterations.each(key[0], received, n, 0, () -> askAltered(host));
+                    alterations.each(key[0], received, n, 0, () -> ask(host));
                 }
             }
             if (heard == 0) {
@@ -201,14 +195,6 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
 
     private String where() {
         return protocol.name() + "." + protocol.roundName(key[0]) + ".enough";
-    }
-
-    /** Altered mailboxes are exponentially many, so they count as steps of the budget. */
-    private void askAltered(ProcessHost<P> host) {
-        if (++alteredAsked % ASKED_UNTIL_CHECKED == 0) {
-            deadline.spend(ASKED_UNTIL_CHECKED);
-        }
-        ask(host);
     }
 
     private void ask(ProcessHost<P> host) {

@@ -10,6 +10,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Thrown;
+import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.BeyondLimits;
 import dev.earshot.verifier.explore.state.Chosen;
@@ -47,6 +48,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private static final int FAR_PHASE = 1_000;
 
     private final Setup<P> setup;
+    final Deadline deadline;
     private final Protocol<P> protocol;
     private final RoundNumbers rounds;
     private final LocalStates locals;
@@ -87,6 +89,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private LocalStep(SearchSpace<P> plan, ValuePermutations<P> values) {
         this.values = values;
         this.setup = plan.setup();
+        this.deadline = plan.deadline();
         this.protocol = setup.protocol();
         this.rounds = plan.rounds();
         this.locals = plan.locals();
