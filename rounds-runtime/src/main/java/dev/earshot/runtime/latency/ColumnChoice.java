@@ -19,7 +19,11 @@ final class ColumnChoice {
             + "|(.* )?(seq|seqno|sequence|index|idx|id|no|nr|num|number|ttl|bytes|size|port|hops?|status|code)"
             + "|(.* )?(timestamp|time stamp|ts|epoch|date|unix|loss|lost|latitude|longitude)( .*)?");
     private static final Pattern WEIGHT =
-            Pattern.compile("counts?|freq|frequency|weights?|probability|occurrences|samples");
+            Pattern.compile("counts?|freq|frequency|weights?|probability|occurrences|samples|anzahl|haufigkeit");
+    private static final Pattern VAGUE_WEIGHT =
+            Pattern.compile("n|share|percent|percentage|pct|fraction|proportion|prob");
+    private static final Pattern CLOCK = Pattern.compile(
+            "(time|t|zeit|elapsed|offset|clock|start|sent)( (in )?[mun]?s| secs?| seconds)?|s|secs?|seconds?");
 
     private final Columns columns;
 
@@ -45,7 +49,19 @@ final class ColumnChoice {
 
     /** A column that says how often each delay occurred, as in a histogram. */
     Optional<Integer> weights(int delays) {
-        return only(columns.numeric(), column -> column != delays && isWeight(column) && !columns.isIndex(column));
+        return only(
+                columns.numeric(),
+                column -> column != delays
+                        && (isWeight(column) || isShareOfBins(column, delays))
+                        && !columns.isIndex(column));
+    }
+
+    /** Such a name may mean other things, unless the delays are in order, as the bins of a histogram are. */
+    private boolean isShareOfBins(int column, int delays) {
+        return VAGUE_WEIGHT.matcher(Names.key(columns.name(column))).matches()
+                && columns.body().size() > 2
+                && rises(delays)
+                && !rises(column);
     }
 
     private boolean isWeight(int column) {
@@ -64,7 +80,7 @@ final class ColumnChoice {
                 .filter(column -> !isBookkeeping(column) && !isWeight(column))
                 .filter(column ->
                         !SPREAD.matcher(Names.words(columns.name(column))).find())
-                .filter(column -> isDelay(column) || !isClock(column))
+                .filter(column -> isDelay(column) || isSortedDurations(column) || !isClock(column))
                 .toList();
         if (candidates.stream().anyMatch(this::isDelay)) {
             // "time_ms" beside "rtt_ms" is a clock, but "wait_ms" in the first column may be what is meant
@@ -73,12 +89,28 @@ final class ColumnChoice {
                     candidates,
                     column -> isDelay(column) || (column == first && first == 0 && hasUnit(0) && !rises(0)));
         } else if (candidates.size() > 1 && candidates.stream().anyMatch(this::hasUnit)) {
-            return only(candidates, this::hasUnit);
+            return only(candidates, this::hasUnit)
+                    .filter(column -> !(namesClock(column)
+                            && rises(column)
+                            && columns.body().size() > 2));
         }
         return only(
                 candidates,
                 column -> candidates.size() == 1
                         || DURATION.matcher(Names.words(columns.name(column))).find());
+    }
+
+    /** A first column with a unit rises if the delays are sorted, too. */
+    private boolean isSortedDurations(int column) {
+        return column == 0
+                && hasUnit(0)
+                && !namesClock(0)
+                && columns.values(0)[0] < 1e9
+                && columns.numeric().stream().noneMatch(other -> other != 0 && hasUnit(other));
+    }
+
+    private boolean namesClock(int column) {
+        return CLOCK.matcher(Names.words(columns.name(column))).matches();
     }
 
     private Optional<Integer> byValues(List<Integer> numeric) {
@@ -104,9 +136,23 @@ final class ColumnChoice {
         boolean row = columns.body().size() == 1 && numeric.size() > 2;
         return first == 0
                         && (separator == Separator.COMMA || separator == Separator.SEMICOLON)
-                        && !(isClock(first) || distribution || row || isMatrix(numeric) || isIdentifier(numeric))
+                        && !(isClock(first)
+                                || isCounter(first)
+                                || distribution
+                                || row
+                                || isMatrix(numeric)
+                                || isIdentifier(numeric))
                 ? Optional.of(first)
                 : Optional.empty();
+    }
+
+    /** Values that rise from 0, or in whole numbers from 1; or only zeros, which is what {@code 0,4,} splits into. */
+    private boolean isCounter(int column) {
+        double[] values = columns.values(column);
+        return Arrays.stream(values).allMatch(value -> value == 0)
+                || (values.length > 3
+                        && rises(column)
+                        && (values[0] == 0 || (values[0] == 1 && !hasFractions(column))));
     }
 
     /** Whole numbers in the first column, and fractions in another: the first is more likely a number of a probe. */
@@ -114,7 +160,7 @@ final class ColumnChoice {
         return !hasFractions(numeric.get(0))
                 && numeric.stream()
                         .anyMatch(column -> hasFractions(column)
-                                && Arrays.stream(columns.values(column)).anyMatch(value -> value > 1));
+                                && Arrays.stream(columns.values(column)).anyMatch(value -> value > 1 && value < 1e9));
     }
 
     private boolean hasFractions(int column) {

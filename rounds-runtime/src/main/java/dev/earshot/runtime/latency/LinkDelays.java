@@ -7,7 +7,10 @@ import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.table.Numbers;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Puts the processes of a group at the places of a matrix. */
@@ -78,6 +81,8 @@ record LinkDelays(Matrix matrix, Options options) {
     /** Names may have blanks, so the longest name that fits is taken; a bar always ends one. */
     private List<Integer> find(String text) {
         List<String> keys = matrix.places().stream().map(Names::key).toList();
+        Map<String, Integer> indices = byParts();
+        IntStream.range(0, keys.size()).forEach(place -> indices.put(keys.get(place), place));
         List<Integer> found = new ArrayList<>();
         for (String part : text.split("\\||\"", -1)) {
             List<String> words =
@@ -85,7 +90,7 @@ record LinkDelays(Matrix matrix, Options options) {
             int from = 0;
             while (from < words.size()) {
                 int to = Math.min(words.size(), from + 12);
-                while (to > from && !keys.contains(Names.key(String.join(" ", words.subList(from, to))))) {
+                while (to > from && !indices.containsKey(Names.key(String.join(" ", words.subList(from, to))))) {
                     to--;
                 }
                 if (to == from) {
@@ -96,11 +101,24 @@ record LinkDelays(Matrix matrix, Options options) {
                     throw new IllegalArgumentException(
                             options.file() + " has several places named " + name(keys.indexOf(key)) + "; rename them");
                 }
-                found.add(keys.indexOf(key));
+                found.add(Objects.requireNonNull(indices.get(key)));
                 from = to;
             }
         }
         return found;
+    }
+
+    /** {@code EU (Ireland) eu-west-1} is also {@code Ireland} and {@code eu-west-1}, unless another place is too. */
+    private Map<String, Integer> byParts() {
+        Map<String, Integer> parts = new HashMap<>();
+        for (int place = 0; place < matrix.places().size(); place++) {
+            for (String part : matrix.places().get(place).split("[()]", -1)) {
+                parts.merge(Names.key(part), place, (one, other) -> one.equals(other) ? one : -1);
+            }
+        }
+        parts.remove("");
+        parts.values().removeIf(place -> place < 0);
+        return parts;
     }
 
     private IllegalArgumentException unknown(String word) {

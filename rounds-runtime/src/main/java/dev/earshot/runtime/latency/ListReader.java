@@ -14,8 +14,26 @@ import java.util.function.Consumer;
 
 /** Reads a table with a delay in each row; rows are equally likely unless they have weights or are percentiles. */
 final class ListReader {
-    private static final Set<String> STATISTICS =
-            Set.of("total", "sum", "mean", "average", "avg", "median", "min", "max", "std", "stddev", "count");
+    private static final Set<String> STATISTICS = Set.of(
+            "total",
+            "sum",
+            "mean",
+            "average",
+            "avg",
+            "median",
+            "min",
+            "max",
+            "std",
+            "stddev",
+            "count",
+            "minimum",
+            "maximum",
+            "grand total",
+            "summe",
+            "gesamt",
+            "mittelwert",
+            "durchschnitt",
+            "moyenne");
 
     private final Columns columns;
     private final Table table;
@@ -146,11 +164,17 @@ final class ListReader {
             String cell = row.cell(i);
             if (cell.length() >= 3
                     && Character.isLetter(cell.charAt(0))
-                    && STATISTICS.contains(cell.toLowerCase(Locale.ROOT).replace(":", ""))) {
+                    && (STATISTICS.contains(cell.toLowerCase(Locale.ROOT).replace(":", ""))
+                            || (i == 0 && hasWordForNumber(row)))) {
                 throw new IllegalArgumentException(
                         table.where(row) + ": '" + cell + "' is a statistic and no measurement; remove the row");
             }
         }
+    }
+
+    /** Whether the row has a delay, and a word where the others have their number. */
+    private boolean hasWordForNumber(Row row) {
+        return columns.numeric().contains(0) && Numbers.isText(row.cell(0)) && Numbers.isNumber(row.cell(column));
     }
 
     /** Whether a comma within a number can have moved or cut the delay. */

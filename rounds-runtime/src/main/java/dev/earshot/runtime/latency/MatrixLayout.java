@@ -1,13 +1,16 @@
 package dev.earshot.runtime.latency;
 
+import dev.earshot.runtime.notation.Spelling;
 import dev.earshot.runtime.table.Numbers;
 import dev.earshot.runtime.table.Row;
 import dev.earshot.runtime.table.Separator;
 import dev.earshot.runtime.table.Table;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A table with a row for each sender, taken apart into its title, its header, its row labels and its delays. */
@@ -20,6 +23,7 @@ final class MatrixLayout {
     private final List<Row> rows = new ArrayList<>();
     private final List<String> labels = new ArrayList<>();
     private List<Row> above = List.of();
+    private final List<Row> notes = new ArrayList<>();
     private List<String> header = List.of();
     private int width;
 
@@ -27,8 +31,12 @@ final class MatrixLayout {
         this.table = table;
         this.options = options;
         split(table.rows());
-        takeNumericHeader();
-        takeLabels();
+        if (hasZeroDiagonal()) {
+            width = rows.get(0).width();
+        } else {
+            takeNumericHeader();
+            takeLabels();
+        }
     }
 
     /** The rows of delays, without their labels. */
@@ -51,7 +59,8 @@ final class MatrixLayout {
         int corner = labels.isEmpty() ? 0 : 1;
         List<String> names = header.stream()
                 .dropWhile(cell -> header.size() > width && cell.isEmpty())
-                .map(name -> name.replaceFirst("^#\\s*", "").replaceFirst("[ _(\\[]+[mµ]s[)\\]]?$", ""))
+                .map(name ->
+                        name.replaceFirst("^#\\s*|(?i)^to[ _](?=.)", "").replaceFirst("[ _(\\[]+[mµ]s[)\\]]?$", ""))
                 .toList();
         if (names.size() < width || (isBlanks() && names.size() > width + corner)) {
             return List.of();
@@ -70,6 +79,53 @@ final class MatrixLayout {
                 .map(cells -> String.join(" / ", cells))
                 .map(line -> isBlanks() ? line.replace(" / ", " ") : line)
                 .collect(Collectors.joining(" / "));
+    }
+
+    /** The symbol of the unit that a title, a note, the corner, a row of units or the names of all columns state. */
+    Optional<String> unit() {
+        // one place may be "Virginia (us)"
+        List<String> names = names();
+        boolean arePlaces = !isBlanks()
+                && names.stream().anyMatch(name -> Unit.inTitle(name).isEmpty());
+        String text = heading();
+        for (String name : arePlaces ? names : List.<String>of()) {
+            text = Unit.inTitle(name).isPresent() ? text.replace(name, "") : text;
+        }
+        return Unit.inTitle(text)
+                .or(() -> Unit.inColumnName(corner()))
+                .or(() -> above.stream()
+                        .limit(TELLING)
+                        .filter(row -> !header.isEmpty() && !row.cells().equals(header) && row.width() >= width)
+                        .map(row -> row.cells().subList(1, row.width()).stream()
+                                .distinct()
+                                .toList())
+                        .filter(cells -> cells.size() == 1)
+                        .flatMap(cells -> Spelling.unit(cells.get(0)).stream())
+                        .findFirst())
+                .or(() -> notes.stream()
+                        .flatMap(row -> Unit.inTitle(String.join(" ", row.cells())).stream())
+                        .findFirst());
+    }
+
+    /**
+     * Whether the rows are numbers only, equally many, not as many as the rows, and 0 just on the diagonal. Then there
+     * is neither an index nor a header among them, and the rows or columns beyond the square are spare.
+     */
+    boolean hasZeroDiagonal() {
+        int columns = rows.get(0).width();
+        return columns != rows.size()
+                && Math.min(columns, rows.size()) > 1
+                && IntStream.range(0, rows.size())
+                        .allMatch(i -> rows.get(i).width() == columns
+                                && (i < columns
+                                        ? Numbers.estimate(rows.get(i).cell(i)) == 0
+                                        : rows.get(i).cells().stream().allMatch(cell -> Numbers.estimate(cell) > 0))
+                                && rows.get(i).cells().stream().allMatch(Numbers::isNumber)
+                                && rows.get(i).cells().stream()
+                                                .limit(rows.size())
+                                                .filter(cell -> Numbers.estimate(cell) == 0)
+                                                .count()
+                                        <= 1);
     }
 
     /** The cell above the labels; empty if there is none. */
@@ -101,7 +157,7 @@ final class MatrixLayout {
         above = List.copyOf(all.subList(Math.max(0, start - TELLING), start));
         all.stream().skip(start).filter(row -> !row.isComment()).forEach(rows::add);
         while (rows.size() > 1 && isNote(rows.get(rows.size() - 1), rows.get(rows.size() - 2))) {
-            rows.remove(rows.size() - 1);
+            notes.add(rows.remove(rows.size() - 1));
         }
     }
 
@@ -206,7 +262,7 @@ final class MatrixLayout {
             columns++;
         }
         if (columns > 0 && !column(columns - 1).stream().allMatch(String::isEmpty)) {
-            labels.addAll(column(columns - 1));
+            column(columns - 1).forEach(label -> labels.add(label.replaceFirst("(?i)^from[ _](?=.)", "")));
         }
         if (labels.isEmpty() && areColumnNames(column(size))) {
             labels.addAll(column(size));

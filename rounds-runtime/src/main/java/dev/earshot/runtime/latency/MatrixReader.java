@@ -7,14 +7,18 @@ import dev.earshot.runtime.table.Table;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reads a table with a row for each sender and a column for each receiver. Its delays must form a square, so that a
+ * Reads a table with a row for each sender and a column for each receiver. Its delays must form a square, or have a diagonal of zeros, so that a
  * wrong guess about titles, headers or labels is an error and not another matrix.
  */
 final class MatrixReader {
+    private static final Pattern RECEIVERS_FIRST =
+            Pattern.compile("(?i)(to|dst|dest|destination|receiver) ?\\\\ ?(from|src|source|sender)\\b.*");
+
     private final Table table;
     private final Options options;
     private final MatrixLayout layout;
@@ -49,9 +53,10 @@ final class MatrixReader {
         List<String> places = IntStream.of(kept)
                 .mapToObj(row -> !labels.isEmpty() ? labels.get(row) : names.isEmpty() ? "p" + row : names.get(row))
                 .toList();
+        boolean rowsReceive = RECEIVERS_FIRST.matcher(layout.corner()).matches();
         Matrix.Cells cells = (from, to) -> {
-            Row row = rows.get(kept[from]);
-            return new Matrix.Cell(row.cell(columnOf[kept[to]]), row.line());
+            Row row = rows.get(kept[rowsReceive ? to : from]);
+            return new Matrix.Cell(row.cell(columnOf[kept[rowsReceive ? from : to]]), row.line());
         };
         if (options.size().isEmpty() && isShifted(columnOf)) {
             throw new IllegalArgumentException(options.file()
@@ -70,7 +75,7 @@ final class MatrixReader {
                                 .limit(100_000)
                                 .toList()),
                 Names.words(layout.heading()),
-                Unit.inTitle(layout.heading()).or(() -> Unit.inColumnName(layout.corner())),
+                layout.unit(),
                 isTriangle(cells, places.size()));
     }
 
@@ -90,6 +95,9 @@ final class MatrixReader {
                 throw shape();
             }
             return IntStream.range(0, size).toArray();
+        }
+        if (labels.isEmpty() && layout.hasZeroDiagonal()) {
+            return IntStream.range(0, Math.min(width, rows.size())).toArray();
         }
         boolean chosen = options.places().isPresent() && IntStream.of(named).anyMatch(column -> column >= 0);
         requireFullRows(chosen);
@@ -123,7 +131,7 @@ final class MatrixReader {
 
     /** Whether the delays from each place to itself seem to stand elsewhere than on the diagonal. */
     private boolean isShifted(int[] columnOf) {
-        return IntStream.range(0, rows.size())
+        return IntStream.range(0, columnOf.length)
                         .anyMatch(i ->
                                 columnOf[i] >= 0 && Numbers.estimate(rows.get(i).cell(columnOf[i])) > 0)
                 && rows.stream()

@@ -51,7 +51,12 @@ final class PairList {
     private static boolean namesEnds(List<String> names) {
         Optional<Integer> from = column(names, FROM);
         Optional<Integer> to = column(names, TO);
-        return from.isPresent() && to.isPresent();
+        // "from, to a, to b" is the header of a square
+        boolean square = names.size() > 2
+                && names.stream()
+                        .skip(1)
+                        .allMatch(name -> TO.matcher(Names.words(name)).matches());
+        return from.isPresent() && to.isPresent() && !square;
     }
 
     private static Optional<Integer> column(List<String> names, Pattern name) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
@@ -22,12 +23,14 @@ import java.util.stream.IntStream;
  * the rest, so the drawn delays have the percentiles of the table.
  */
 final class Percentiles {
-    private static final Pattern HDR_HEADER = Pattern.compile("\\s*Value\\s+Percentile\\s+TotalCount\\b.*");
+    private static final Pattern HDR_HEADER = Pattern.compile("\\s*Value\\s+Percentile\\s+TotalCount\\s+1/.*");
     private static final Pattern NAME = Pattern.compile(
-            "(?!1 )(.* )?(percentiles?|perzentil|quantiles?|quantil|pctl|pctile|e?cdf|cumulative)( .*)?");
-    private static final Pattern VAGUE_NAME = Pattern.compile("p|q|pct|percent|percentage|");
-    private static final Pattern LABEL = Pattern.compile(
-            "(?i)p([0-9]{1,5}(?:[.,][0-9]+)?)" + "|([0-9]{1,3}(?:[.,][0-9]+)?) ?(?:%|(?:th|st|nd|rd)(?: percentile)?)");
+            "(?!1 )(.* )?((per[cz]en|cen|quan|pc)til(e?s?|en)|ile|pctl|e?cdf|cumulative|percentage served)( .*)?");
+    private static final Pattern VAGUE_NAME = Pattern.compile("p|q|pct|percent|percentage|fraction|rank|cum .*|");
+    private static final Pattern LABEL =
+            Pattern.compile("(?i)(?:(?:latency|rtt|delay)[ _])?(?:(?:t?p|q)\\(?([0-9]{1,5}(?:[.,_][0-9]+)?)\\)?"
+                    + "|([0-9]{1,3}(?:[.,][0-9]+)?) ?(?:%(?:ile)?|th|st|nd|rd))"
+                    + "(?:[ _](?:percentile|pctl?|latency|rtt|delay))?:?");
     private static final Map<String, Double> WORDS = Map.of("min", 0.0, "median", 50.0, "max", 100.0);
     private static final Set<String> OTHER_STATISTICS = Set.of("count", "mean", "avg", "average", "std", "stddev");
 
@@ -93,14 +96,20 @@ final class Percentiles {
                 .toArray();
         if (labels.length > 0) {
             // processes are p0, p1, … too, and a share of losses ends in % too
-            return isAscending(labels) && labels[labels.length - 1] >= 75 && !name.contains("loss");
+            boolean hasMedian = columns.cells(column).stream().anyMatch(cell -> cell.equalsIgnoreCase("median"));
+            boolean descends = column == 0
+                    && isAscending(DoubleStream.of(labels).map(rank -> -rank).toArray());
+            return (isAscending(labels) || descends || (labels.length == 1 && hasMedian))
+                    && DoubleStream.of(labels).anyMatch(rank -> rank >= 75)
+                    && !name.contains("loss");
         }
         double[] values = columns.values(column);
         return VAGUE_NAME.matcher(name).matches()
                 && (!name.isEmpty() || columns.name(column).equals("%"))
                 && isAscending(values)
                 && !columns.isIndex(column)
-                && values[values.length - 1] <= 100;
+                && values[values.length - 1] <= 100
+                && (!name.equals("rank") || values[values.length - 1] <= 1);
     }
 
     private static boolean isAscending(double[] values) {
@@ -176,7 +185,7 @@ final class Percentiles {
         return Optional.of(Double.parseDouble(
                 label.group(1) != null && digits.matches("9[0-9]{2,}")
                         ? digits.substring(0, 2) + "." + digits.substring(2)
-                        : digits.replace(',', '.')));
+                        : digits.replaceAll("[,_]", ".")));
     }
 
     private static double rank(Row row, int column, Numbers numbers, Options options) {

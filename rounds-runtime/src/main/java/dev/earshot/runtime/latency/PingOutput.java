@@ -29,6 +29,9 @@ final class PingOutput {
             "(?:\\[[^\\]]*\\] )?(\\S+)(?: \\(\\S+\\))? +: \\[[0-9]+\\], (?:[0-9]+ bytes, " + TIME + " ms|timed out).*");
     private static final Pattern ALIVE = Pattern.compile("(\\S+)(?: \\(\\S+\\))?(?: is alive)? \\(" + TIME + " ms\\)");
     private static final Pattern SERIES = Pattern.compile("(\\S+)(?: \\(\\S+\\))? +: ([-0-9][-0-9. ]*)");
+    private static final Pattern BESIDE_SERIES = Pattern.compile(
+            "ICMP .*|.* : duplicate for .*|[0-9.]+ (targets|alive|unreachable|unknown addresses|timeouts .*|(other )?ICMP .*|(ms|sec) \\(.*)");
+    private static final Pattern PERCENTILE = Pattern.compile("([pP][5-9][0-9][0-9.]*|[0-9.]+%) .*");
     private static final Pattern ANY_TIME = Pattern.compile("\\p{L}[=<][0-9][0-9.,]* ?ms");
     private static final Pattern TOTALS = Pattern.compile("([0-9]{1,9}) packets transmitted, ([0-9]{1,9}) ");
     private static final Pattern WINDOWS_TOTALS = Pattern.compile("Lost = ([0-9]{1,9}) ");
@@ -62,7 +65,10 @@ final class PingOutput {
         boolean table = !lines.isEmpty() && lines.get(lines.size() - 1).matches("[-+0-9.,;\\s]+");
         return !table
                 && !lines.isEmpty()
-                && (lines.stream().allMatch(line -> SERIES.matcher(line).matches() || line.startsWith("ICMP "))
+                && (lines.stream()
+                                .allMatch(line -> (SERIES.matcher(line).matches()
+                                                && !PERCENTILE.matcher(line).matches())
+                                        || BESIDE_SERIES.matcher(line).matches())
                         || lines.stream()
                                 .filter(line -> line.length() <= MAX_LINE)
                                 .anyMatch(line -> REPLY.matcher(line).find()
@@ -151,7 +157,7 @@ final class PingOutput {
             lost += Math.max(0, Long.parseLong(totals.group(1)) - Long.parseLong(totals.group(2)));
         } else if (windows.find()) {
             lost += Long.parseLong(windows.group(1));
-        } else if (UNANSWERED.matcher(text).find()) {
+        } else if (UNANSWERED.matcher(text).find() && !text.matches("[0-9]+ unreachable")) {
             unanswered++;
         } else if (ANY_TIME.matcher(text).find()) {
             throw new IllegalArgumentException(options.file() + ":" + line + " has a time, but not as ping prints it;"

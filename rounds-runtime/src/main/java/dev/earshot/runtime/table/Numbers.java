@@ -59,11 +59,17 @@ public final class Numbers {
                         .findFirst()
                         .orElse(DecimalMark.DETECT);
         return new Numbers(
-                mark,
-                mark == DecimalMark.DETECT
-                        && separator != Separator.COMMA
-                        && cells.stream().anyMatch(cell -> cell.contains(".") && isNumber(cell))
-                        && cells.stream().anyMatch(HUNDREDS.asMatchPredicate()));
+                mark, mark == DecimalMark.DETECT && separator != Separator.COMMA && areNearerAsThousands(cells));
+    }
+
+    /** Whether a number with a point is nearer to the whole hundreds beside it, in ratio, if the point groups digits. */
+    private static boolean areNearerAsThousands(List<String> cells) {
+        double hundreds = cells.stream()
+                .filter(HUNDREDS.asMatchPredicate())
+                .mapToDouble(Numbers::estimate)
+                .max()
+                .orElse(0);
+        return cells.stream().anyMatch(cell -> cell.contains(".") && estimate(cell) * Math.sqrt(1000) < hundreds);
     }
 
     /** Whether the cell is a number with either decimal mark, perhaps with a unit of time. */

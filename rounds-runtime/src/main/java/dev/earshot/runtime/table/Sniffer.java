@@ -110,6 +110,8 @@ public final class Sniffer {
             return false;
         } else if (ragged) {
             return true;
+        } else if (endsWithClockOrCounter(data)) {
+            return false;
         }
         boolean counting = isCounting(data);
         if (counting && data.stream().allMatch(line -> line.matches("[0-9]+,[0-9]+\\..*"))) {
@@ -118,6 +120,18 @@ public final class Sniffer {
             return true;
         }
         throw ambiguous(data.get(0));
+    }
+
+    /** Whether the numbers after the commas are Unix times in order, or count too many lines to be decimals. */
+    private static boolean endsWithClockOrCounter(List<String> data) {
+        List<String> ends =
+                data.stream().map(line -> line.substring(line.indexOf(',') + 1)).toList();
+        boolean times = ends.size() > 1
+                && ends.stream()
+                        .allMatch(end -> end.matches("1[0-9]{9}([0-9]{3})?")
+                                && end.startsWith(ends.get(0).substring(0, 3)))
+                && ends.equals(ends.stream().sorted().toList());
+        return times || (ends.size() > 9 && Table.counts(ends));
     }
 
     /** Whether the numbers before the commas count the lines. */

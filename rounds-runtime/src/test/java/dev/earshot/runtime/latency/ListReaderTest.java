@@ -29,6 +29,12 @@ class ListReaderTest {
             12.5,3¶14.25,7¶13,1                                :: ms :: 12.5 13 14.25
             12;probe 100200¶14;probe 100300                    :: ms :: 12 14
             12.5,probe 100200¶14.5,probe 100300                :: ms :: 12.5 14.5
+            12,1700000001¶17,1700000005                        :: ms :: 12 17
+            12,1700000001.5¶17,1700000005.5                    :: ms :: 12 17
+            7,1¶5,2¶7,3¶5,4¶7,5¶5,6¶7,7¶5,8¶7,9¶5,10           :: ms :: 5 7
+            120¶12.125¶99                                      :: ms :: 12.125 99 120
+            ms,retries¶10,0¶20,4¶30,1                          :: ms :: 10 20 30
+            h : duplicate for [0], 64 bytes, 9.9 ms¶h : 4.0 - 6.0¶¶  1 targets¶  0 unreachable¶ 4.0 ms (min round trip time) :: ms :: 2 3
             0,3¶0,6¶0,25                                       :: ms :: 0.25 0.3 0.6
             12,5¶13¶14,25                                      :: ms :: 12.5 13 14.25
             Latenz¶12,5¶17,25                                  :: ms :: 12.5 17.25
@@ -97,6 +103,14 @@ class ListReaderTest {
             1.5,2.5,3.5,4.5                  :: ms :: 'column NAME'
             0,1.5,2.5¶1.5,0,3.5¶2.5,3.5,0    :: ms :: 'column NAME'
             rtt,count¶1,500¶9,20             :: ms :: add the option 'weights count'
+            rtt,share¶1,0.5¶2,0.4¶9,0.1      :: ms :: add the option 'weights share'
+            Latenz;Anzahl¶1;500¶9;20         :: ms :: add the option 'weights Anzahl'
+            1;12¶2;13¶4;11¶5;14              :: ms :: 'column NAME' with one of 1, 2
+            0.0,12.5¶0.5,13¶1.1,11¶1.4,12    :: ms :: 'column NAME' with one of 1, 2
+            0,4,¶0,7,                        :: ms :: 'column NAME' with one of 1, 2
+            time_ms,value¶10,7¶40,9¶50,6     :: ms :: 'column NAME' with one of time_ms, value
+            seq,rtt¶1,7¶2,6¶3,6¶Somme,19     :: ms :: d:5: 'Somme' is a statistic
+            host,rtt¶a,7¶b,6¶Grand Total,13  :: ms :: d:4: 'Grand Total' is a statistic
             rtt_us¶700¶600                   :: ms :: the header of d says us, but the unit given is ms
             7 ms¶6 ms                        :: 500us :: d:1: '7 ms' has a unit of its own
             7¶6                              :: `` :: d:1: '7' has no unit
@@ -131,6 +145,17 @@ class ListReaderTest {
                         + "¶ 3.000 0.900000 9 10.00¶ 70.000 1.000000 10¶#[Mean = 9.2]¶  10 requests in 1.00m",
                 "percentile,latency¶50,2¶90,3¶99,70",
                 "Quantil;Latenz¶0,99;70¶0,9;3¶0,5;2",
+                "p50: 2ms¶p90: 3ms¶p99: 70ms",
+                "p50 : 2¶p90 : 3¶p99 : 70",
+                "P50 latency,2¶P90 latency,3¶P99 latency,70",
+                "stat,ms¶p(50),2¶q90,3¶tp99_9,70",
+                "stat,ms¶p99,70¶p90,3¶p50,2",
+                "stat,ms¶50th pct,2¶90th pct,3¶99th pct,70",
+                "%ile,ms¶50,2¶90,3¶99,70",
+                "Perzentile;Latenz¶50;2¶90;3¶99,9;70",
+                "Percentage served,Time in ms¶50,2¶90,3¶99,70",
+                "latency_ms,cum_prob¶2,0.5¶3,0.9¶70,1.0",
+                "Value Percentile TotalCount¶2 1 1¶2 50 50¶3 90 90¶70 100 100",
                 "p50 2ms¶p90 3ms¶p999 70ms",
                 ",rtt¶count,10¶mean,9.2¶min,1¶50%,2¶90%,3¶max,70",
                 "min,p50,p90,max¶1,2,3,70"

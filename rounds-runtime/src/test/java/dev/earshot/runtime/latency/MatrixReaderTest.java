@@ -28,6 +28,16 @@ class MatrixReaderTest {
             0,→7,→2¶3,→0,→4¶5,→6,→0                         :: ms :: 7 2 3 4 5 6
             0,7,2,fra¶3,0,4,lon¶5,6,0,nyc                   :: ms :: 7 2 3 4 5 6
             0,7,2,9¶3,0,4,9¶5,6,0,9                         :: ms, size 3 :: 7 2 3 4 5 6
+            0,7,2,9¶3,0,4,9¶5,6,0,9                         :: ms :: 7 2 3 4 5 6
+            0,1,2,9¶1,0,4,9¶2,6,0,9                         :: ms :: 1 2 1 4 2 6
+            0,1,2¶3,0,4¶5,6,0¶9,9,9                         :: ms :: 1 2 3 4 5 6
+            0;12.125;140¶3;0;4¶5;6;0                        :: ms :: 12.125 140 3 4 5 6
+            Ohio (us),Cork (eu),Kobe (jp)¶0,7,2¶3,0,4¶5,6,0 :: ms :: 7 2 3 4 5 6
+            ,a,b,c¶,s,s,s¶a,0,7,2¶b,3,0,4¶c,5,6,0           :: `` :: 7000 2000 3000 4000 5000 6000
+            ,to c,to a,to b¶from a,2,1,7¶from b,4,3,1¶from c,1,5,6 :: ms :: 7 2 3 4 5 6
+            from,to_a,to_b,to_c¶a,0,7,2¶b,3,0,4¶c,5,6,0     :: ms :: 7 2 3 4 5 6
+            To \\ From,a,b,c¶a,0,3,5¶b,7,0,6¶c,2,4,0        :: ms :: 7 2 3 4 5 6
+            EU (Cork) eu-1,0,3,4¶EU (Rome) eu-2,7,0,2¶Asia (Kobe) ap-1,6,5,0 :: ms, places eu-2 Cork Asia :: 7 2 3 4 5 6
             0,8,2¶3,0,4¶5,6,0                               :: 500us :: 4 1 1.5 2 2.5 3
             ,7,2¶7,,4¶2,4,                                  :: ms :: 7 2 7 4 2 4
             ,c,a,b¶a,2,0,7¶b,4,3,0¶c,0,5,6                  :: ms :: 7 2 3 4 5 6
@@ -56,8 +66,10 @@ class MatrixReaderTest {
 
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
-            0,7,2,9¶3,0,4,9¶5,6,0,9               :: ms :: d has 3 rows of 4 numbers from line 1 on, and a matrix is square
-            0,7,2¶3,0,4¶5,6,0¶9,9,9               :: ms :: d has 4 rows of 3 numbers
+            1,7,2,9¶3,1,4,9¶5,6,1,9               :: ms :: d has 3 rows of 4 numbers from line 1 on, and a matrix is square
+            0,7,2¶3,0,4¶5,6,0¶0,9,9               :: ms :: d has 4 rows of 3 numbers
+            0,7,2¶3,0,4¶5,6,0¶All values in µs    :: ms :: says us, but the unit given is ms
+            EU (a),0,3¶EU (b),7,0                 :: ms, places a b EU :: no place 'EU'
             0,7,5,2,5¶3,5,0,4,5¶5,5,6,5,0         :: ms :: a number with a decimal comma needs quotes
             0,7,2¶3,0¶5,6,0                       :: ms :: d:2 has 2 numbers; there is one for each of p0 to p2
             0,7,2¶3,0,4¶5,,0                      :: ms :: d:3 has no delay from p2 to p1
