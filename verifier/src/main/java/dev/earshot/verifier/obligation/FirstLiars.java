@@ -41,16 +41,22 @@ final class FirstLiars {
     /** The comparisons by which the assumptions name a liar, as in {@code position(q) < f}. */
     private final Set<Term> tests = new LinkedHashSet<>();
 
-    FirstLiars(Protocol<?> protocol, TransitionSystem system) {
+    /** @param conditions those of good rounds that the proof has besides the assumptions */
+    FirstLiars(Protocol<?> protocol, TransitionSystem system, List<StatedClaim> conditions) {
         this.system = system;
-        List<String> names = protocol.spec().assumptions().stream()
+        Stream<Assumption<?>> ofGoodRounds = protocol.spec().terminations().stream()
+                .flatMap(phases -> phases.links().stream())
+                .flatMap(link -> link.conditions().stream());
+        List<String> names = Stream.concat(protocol.spec().assumptions().stream(), ofGoodRounds)
                 .filter(FirstLiars::isOfFirstLiars)
                 .map(Assumption::name)
                 .toList();
-        this.isAssumed = !names.isEmpty();
-        // a second such assumption, with another f, tells the processes between the two apart
-        system.assumptions().stream()
+        List<StatedClaim> assumed = Stream.concat(system.assumptions().stream(), conditions.stream())
                 .filter(assumption -> names.contains(assumption.name()))
+                .toList();
+        this.isAssumed = !assumed.isEmpty();
+        // a second such assumption, with another f, tells the processes between the two apart
+        assumed.stream()
                 .limit(1)
                 .map(StatedClaim::at)
                 .flatMap(List::stream)

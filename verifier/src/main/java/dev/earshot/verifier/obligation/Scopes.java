@@ -34,7 +34,6 @@ public final class Scopes {
     private final TransitionSystem system;
     private final Premises premises;
     private final List<Sequent> foundation;
-    private final FirstLiars liars;
 
     /**
      * The scopes of the claims of an algorithm.
@@ -49,7 +48,6 @@ public final class Scopes {
                 .filter(Obligation::isFoundation)
                 .flatMap(obligation -> obligation.alternatives().stream())
                 .toList();
-        this.liars = new FirstLiars(protocol, system);
     }
 
     /**
@@ -58,7 +56,7 @@ public final class Scopes {
      * @param own the sequents of its own obligations
      */
     public VerdictScope ofRuns(List<Sequent> own) {
-        return proof(named(Kind.ASSUMPTION, system.assumptions()), own);
+        return proof(named(Kind.ASSUMPTION, system.assumptions()), List.of(), own);
     }
 
     /**
@@ -69,14 +67,15 @@ public final class Scopes {
     public VerdictScope ofTermination(GoodRounds chain, List<Sequent> own) {
         Set<Labelled> had = hypotheses(own);
         List<Premise> stated = new ArrayList<>(named(Kind.ASSUMPTION, system.assumptions()));
+        List<StatedClaim> conditions = new ArrayList<>();
         for (GoodRounds.Link link : chain.links()) {
-            String names = among(had, link.conditions()).stream()
-                    .map(StatedClaim::name)
-                    .collect(Collectors.joining(" and "));
+            List<StatedClaim> used = among(had, link.conditions());
+            conditions.addAll(used);
+            String names = used.stream().map(StatedClaim::name).collect(Collectors.joining(" and "));
             stated.add(new Premise(Kind.GOOD_ROUND, names.isEmpty() ? "any" : names));
         }
         stated.addAll(named(Kind.START, among(had, chain.start().stream().toList())));
-        return proof(stated, own);
+        return proof(stated, conditions, own);
     }
 
     /**
@@ -106,10 +105,12 @@ public final class Scopes {
         return !among(hypotheses(sequents), premises.invariants()).isEmpty();
     }
 
-    private VerdictScope proof(List<Premise> stated, List<Sequent> own) {
+    private VerdictScope proof(List<Premise> stated, List<StatedClaim> conditions, List<Sequent> own) {
         List<Premise> all = new ArrayList<>(everywhere());
         all.addAll(stated);
-        liars.premise(Stream.concat(foundation.stream(), own.stream()).toList()).ifPresent(all::add);
+        new FirstLiars(protocol, system, conditions)
+                .premise(Stream.concat(foundation.stream(), own.stream()).toList())
+                .ifPresent(all::add);
         all.addAll(valueOrders());
         return new VerdictScope(all);
     }

@@ -104,6 +104,28 @@ class VerdictScopeTest {
                         + " processes apart");
     }
 
+    private static <P extends Echo> void firstLieInGoodRounds(Spec<P> spec) {
+        spec.constrain("0 <= f < n", p -> 0 <= p.f && p.f < p.n());
+        spec.assume(ValueFaults.atMostLiars(p -> p.f));
+        spec.step(STAYS, (before, after) -> before.forAll(p -> !p.raised || after.at(p).raised));
+        spec.termination("all stay raised")
+                .from("all are raised", g -> g.forAll(p -> p.raised))
+                .when(ValueFaults.onlyFirstLie(p -> p.f))
+                .then("all are still raised", g -> g.forAll(p -> p.raised));
+    }
+
+    @Test
+    void the_first_liars_of_a_good_round_are_named_for_its_termination_alone() {
+        Report apart = verified(Protocol.of(() -> new LastIsQuiet(0), VerdictScopeTest::firstLieInGoodRounds));
+        Report alike = verified(Protocol.of(() -> new Echo(0), VerdictScopeTest::firstLieInGoodRounds));
+
+        assertThat(claim(apart, "all stay raised").scope().of(Kind.FIRST_LIARS))
+                .containsExactly("only the first f processes lie, not any f, as the code tells processes apart");
+        assertThat(claim(apart, STAYS).scope().of(Kind.FIRST_LIARS)).isEmpty();
+        assertThat(claim(alike, "all stay raised").verdict()).isInstanceOf(Verdict.Proved.class);
+        assertThat(claim(alike, "all stay raised").scope().of(Kind.FIRST_LIARS)).isEmpty();
+    }
+
     @Test
     void nor_in_a_proof_whose_claim_names_a_process() {
         Report report = verified(Protocol.of(() -> new Echo(0), spec -> {
