@@ -283,7 +283,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         List<Definedness> defined = new ArrayList<>(machine.target.defined);
         List<Branch> branches = new ArrayList<>(machine.target.branches());
         Optional<Arrival> arrival = model.isAltered() && message != null
-                ? Optional.of(arrival(index, name, q, p, sends, message))
+                ? arriving(index, name, send).map(layout -> arrival(layout, name, q, p, sends, message))
                 : Optional.empty();
         Term whole = arrival.isEmpty() ? Literal.TRUE : Terms.forAll(p, Terms.implies(sends, Arrival.isWhole(message)));
         if (whole != Literal.TRUE) {
@@ -323,9 +323,21 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 branches);
     }
 
+    /** The layout of altered messages; empty if their type is refused. */
+    private Optional<Layout> arriving(int index, String name, ClassFiles.Code send) {
+        try {
+            return Optional.of(model.arriving(index));
+        } catch (Unreadable problem) {
+            machine.refusals.add(
+                    new Site(null, send, Lines.first(send.method())),
+                    new Unreadable(
+                            "the messages of round " + name + ", which may be altered: " + problem.getMessage()));
+            return Optional.empty();
+        }
+    }
+
     /** What arrives where messages may be altered. */
-    private Arrival arrival(int index, String name, Var q, Var p, Term sends, Datum message) {
-        Layout layout = model.arriving(index);
+    private Arrival arrival(Layout layout, String name, Var q, Var p, Term sends, Datum message) {
         Datum whole = Arrival.whole(message);
         if (!Fitting.fits(layout, whole)) {
             throw new Unreadable("round " + name

@@ -2,12 +2,17 @@ package dev.earshot.verifier.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.slots.Slots;
 import dev.earshot.verifier.bytecode.Reader;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -54,6 +59,31 @@ class UnusualTypesTest {
         }
     }
 
+    static final class TellsStacks extends RoundProcess<Boolean, Boolean> {
+        @Override
+        protected void init(Boolean input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Tell());
+        }
+
+        @Override
+        protected Optional<Boolean> output() {
+            return Optional.empty();
+        }
+
+        final class Tell extends Round<Stack<Integer>> {
+            @Override
+            public void send(Outbox<Stack<Integer>> out) {
+                out.broadcast(new Stack<>(0, Optional.empty()));
+            }
+
+            @Override
+            public void update(Mailbox<Stack<Integer>> in) {}
+        }
+    }
+
     private static <P extends RoundProcess<?, ?>> String refusals(Supplier<P> maker) {
         return Reader.create().read(Protocol.of(maker, spec -> {})).refusals().toString();
     }
@@ -68,6 +98,15 @@ class UnusualTypesTest {
     void a_generic_type_that_holds_itself_is_refused_with_the_path() {
         assertThat(refusals(Stacked::new)).contains("field kept: type Stack holds itself (at Stack.below)");
         assertThat(refusals(Nested::new)).contains("field kept: type Nest holds itself (at Nest.rest)");
+    }
+
+    @Test
+    void the_type_of_altered_messages_is_refused_at_its_round() {
+        Protocol<TellsStacks> protocol =
+                Protocol.of(TellsStacks::new, spec -> spec.assume(ValueFaults.atMostLiars(p -> 1)));
+
+        assertThat(Reader.create().read(protocol).refusals().toString())
+                .containsPattern("UnusualTypesTest.java:\\d+: error: the messages of round Tell, .*Stack holds itself");
     }
 
     @Test
