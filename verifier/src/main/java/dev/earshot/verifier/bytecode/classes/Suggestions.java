@@ -1,5 +1,7 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.PidMap;
+import dev.earshot.specs.PidSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -33,8 +35,20 @@ public final class Suggestions {
 
     private Suggestions() {}
 
+    /** Whether the method goes through processes in the order of their numbers. */
+    public static boolean listsProcesses(Class<?> owner, String method) {
+        return owner == PidSet.class && method.equals("iterator") || owner == PidMap.class && method.equals("values");
+    }
+
     public static Unreadable unknown(Class<?> owner, String method) {
         String called = owner.getSimpleName() + "." + method;
+        if (listsProcesses(owner, method)) {
+            return new Unreadable(
+                    called + ": going through processes in the order of their numbers; processes are alike: use "
+                            + (owner == PidSet.class ? "contains, size, isSubsetOf or meets" : "get or where"),
+                    method,
+                    "for");
+        }
         if (Number.class.isAssignableFrom(owner) && method.endsWith("Value")) {
             return new Unreadable(
                     called + ": a conversion that changes numbers that do not fit; use one type throughout", method);

@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.classes;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Thrown where a construct cannot be read; caught where its place is known, and turned into a {@link Refusal}. */
 public final class Unreadable extends RuntimeException {
@@ -14,7 +15,8 @@ public final class Unreadable extends RuntimeException {
     /** The caret points at the first of the tokens that is found in the line. */
     public Unreadable(String message, String... tokens) {
         super(message, null, false, false);
-        this.tokens = List.of(tokens);
+        // the simple name of an anonymous class is empty
+        this.tokens = Stream.of(tokens).filter(token -> !token.isEmpty()).toList();
     }
 
     /** A refusal of something that the logic cannot express: a nonlinear product, or a number outside its range. */

@@ -25,6 +25,11 @@ final class Construction {
 
     static Val allocate(Step step, String internalName) {
         Class<?> type = ClassFiles.load(internalName, step.activation().code.owner());
+        if (type.isAnonymousClass()) {
+            throw new Unreadable(
+                    "an anonymous class; only records are made in rounds and claims: write a lambda or a record",
+                    "new");
+        }
         if (!type.isRecord()) {
             throw new Unreadable(
                     "new " + type.getSimpleName() + "; only records are made in rounds and claims: "

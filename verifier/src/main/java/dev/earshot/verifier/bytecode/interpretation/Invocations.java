@@ -191,7 +191,7 @@ final class Invocations {
         if (meaning.isPresent()) {
             return meaning.get().of(call);
         }
-        if (jdk || Modifier.isAbstract(method.getModifiers())) {
+        if (jdk || Modifier.isAbstract(method.getModifiers()) || Suggestions.listsProcesses(owner, method.getName())) {
             throw Suggestions.unknown(method.getDeclaringClass(), call.name());
         }
         return inline(call, call.machine().files.code(method));
