@@ -14,6 +14,8 @@ final class ColumnChoice {
     private static final Pattern DELAY = Pattern.compile(
             "\\b(s?rtts?|latenc(y|ies|e|ia)|latenz|lat(?= ?[mun]?s\\b)|delays?|owd|ping|round ?trips?|one ?way|laufzeit)\\b");
     private static final Pattern DURATION = Pattern.compile("\\b(time|duration|elapsed|values?|took)\\b");
+    private static final Pattern DURATION_ONLY =
+            Pattern.compile("[mnuμ]s|(duration|dauer|value|took|response|wait) .*");
     private static final Pattern SPREAD = Pattern.compile("\\b(jitter|m?dev|std|stddev|var|variance)\\b");
     private static final Pattern BOOKKEEPING = Pattern.compile("unnamed.*|i|n|x|run|sample|probe|packet|row|iteration"
             + "|(.* )?(seq|seqno|sequence|index|idx|id|no|nr|num|number|ttl|bytes|size|port|hops?|status|code)"
@@ -90,6 +92,10 @@ final class ColumnChoice {
                     column -> isDelay(column) || (column == first && first == 0 && hasUnit(0) && !rises(0)));
         } else if (candidates.size() > 1 && candidates.stream().anyMatch(this::hasUnit)) {
             return only(candidates, this::hasUnit)
+                    .filter(column -> !isClock(column)
+                            || DURATION_ONLY
+                                    .matcher(Names.words(columns.name(column)))
+                                    .matches())
                     .filter(column -> !(namesClock(column)
                             && rises(column)
                             && columns.body().size() > 2));

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.latency;
 
 import dev.earshot.runtime.latency.Options.Direction;
+import dev.earshot.runtime.table.DecimalMark;
 import dev.earshot.runtime.table.Numbers;
 import dev.earshot.runtime.table.Row;
 import dev.earshot.runtime.table.Separator;
@@ -24,6 +25,10 @@ import java.util.stream.IntStream;
  */
 final class Percentiles {
     private static final Pattern HDR_HEADER = Pattern.compile("\\s*Value\\s+Percentile\\s+TotalCount\\s+1/.*");
+    private static final Pattern LOAD_TEST_HEADER =
+            Pattern.compile("Latency Distribution|Percentage of the requests served .*");
+    private static final Pattern LOAD_TEST_ROW =
+            Pattern.compile("([0-9]{1,3}(?:\\.[0-9]+)?)% +([0-9.]+[a-z]*)(?: +\\(.*)?");
     private static final Pattern NAME = Pattern.compile(
             "(?!1 )(.* )?((per[cz]en|cen|quan|pc)til(e?s?|en)|ile|pctl|e?cdf|cumulative|percentage served)( .*)?");
     private static final Pattern VAGUE_NAME = Pattern.compile("p|q|pct|percent|percentage|fraction|rank|cum .*|");
@@ -46,7 +51,7 @@ final class Percentiles {
                 .map(line -> line + options.skip().orElse(0))
                 .toArray();
         if (headers.length == 0) {
-            return Optional.empty();
+            return ofLoadTest(head, options);
         } else if (headers.length > 1 && options.skip().isEmpty()) {
             throw new IllegalArgumentException(
                     file.name() + " has " + headers.length + " tables of percentiles; add" + " the option 'skip "
@@ -71,6 +76,32 @@ final class Percentiles {
                 .toList();
         return Optional.of(
                 reading(points, false, new Scale(options, numbers, Optional.empty(), "", Direction.ONE_WAY), options));
+    }
+
+    /** The few percentiles in a report of wrk or ApacheBench, if it has one such list. */
+    private static Optional<DelayFile.Reading> ofLoadTest(List<String> head, Options options) {
+        int[] headers = IntStream.range(0, head.size())
+                .filter(line -> LOAD_TEST_HEADER.matcher(head.get(line).strip()).matches())
+                .toArray();
+        if (headers.length != 1) {
+            return Optional.empty();
+        }
+        List<Point> points = new ArrayList<>();
+        for (int line = headers[0] + 1; line < head.size(); line++) {
+            Matcher row = LOAD_TEST_ROW.matcher(head.get(line).strip());
+            if (row.matches()) {
+                points.add(new Point(
+                        Double.parseDouble(row.group(1)),
+                        row.group(2),
+                        options.skip().orElse(0) + line + 1L));
+            } else if (head.get(line).contains("%")) {
+                // a row in another form would be missing from the weights
+                return Optional.empty();
+            }
+        }
+        Scale scale = new Scale(
+                options, Numbers.of(DecimalMark.POINT), Unit.inTitle(head.get(headers[0])), "", Direction.ONE_WAY);
+        return points.isEmpty() ? Optional.empty() : Optional.of(reading(points, true, scale, options));
     }
 
     /** The reading of a table whose rows or columns are percentiles; empty if it is another table. */

@@ -108,6 +108,7 @@ class ListReaderTest {
             1;12¶2;13¶4;11¶5;14              :: ms :: 'column NAME' with one of 1, 2
             0.0,12.5¶0.5,13¶1.1,11¶1.4,12    :: ms :: 'column NAME' with one of 1, 2
             0,4,¶0,7,                        :: ms :: 'column NAME' with one of 1, 2
+            uptime_ms,reply¶10,7¶20,9¶30,6   :: ms :: 'column NAME' with one of uptime_ms, reply
             time_ms,value¶10,7¶40,9¶50,6     :: ms :: 'column NAME' with one of time_ms, value
             seq,rtt¶1,7¶2,6¶3,6¶Somme,19     :: ms :: d:5: 'Somme' is a statistic
             host,rtt¶a,7¶b,6¶Grand Total,13  :: ms :: d:4: 'Grand Total' is a statistic
@@ -156,6 +157,8 @@ class ListReaderTest {
                 "Percentage served,Time in ms¶50,2¶90,3¶99,70",
                 "latency_ms,cum_prob¶2,0.5¶3,0.9¶70,1.0",
                 "Value Percentile TotalCount¶2 1 1¶2 50 50¶3 90 90¶70 100 100",
+                "Running 1m test¶ Latency 9.2ms 1.1ms 70ms 93.69%¶ Latency Distribution¶ 50% 2000.00us¶ 90% 3.00ms¶ 99% 70.00ms¶ 10 requests in 1.00m",
+                "Total: 1 9 1.1 2 70¶¶Percentage of the requests served within a certain time (ms)¶ 50% 2¶ 90% 3¶ 100% 70 (longest request)",
                 "p50 2ms¶p90 3ms¶p999 70ms",
                 ",rtt¶count,10¶mean,9.2¶min,1¶50%,2¶90%,3¶max,70",
                 "min,p50,p90,max¶1,2,3,70"
