@@ -6,6 +6,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.ClaimWatch;
@@ -230,6 +231,9 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             } else if (obligation.kind() == Kind.INITIAL) {
                 protocol.brokenGiven(run.now());
             }
+            if (obligation.kind() == Kind.KEPT || obligation.kind() == Kind.STEP || obligation.kind() == Kind.LINK) {
+                schedule.brokenAssumption(protocol, conditions(obligation, protocol));
+            }
         } catch (ProtocolException e) {
             return new Execution.Undefined("in the counterexample found among " + decoding.n()
                     + " processes an operation is not defined: " + e.getMessage());
@@ -321,6 +325,17 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             }
         }
         return Optional.empty();
+    }
+
+    /** What the obligation assumes of the heard-of sets of its round. */
+    private List<Assumption<P>> conditions(Obligation obligation, Protocol<P> protocol) {
+        List<Assumption<P>> all = new ArrayList<>(protocol.spec().assumptions());
+        protocol.spec().terminations().stream()
+                .filter(phases -> phases.name().equals(obligation.claim()))
+                .flatMap(phases -> phases.links().stream())
+                .filter(link -> link.reached().equals(expected(obligation)))
+                .forEach(link -> all.addAll(link.conditions()));
+        return all;
     }
 
     /** The result or the claim whose code throws in the state of the run. */
