@@ -276,7 +276,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         }
         if (obligation.kind() == Kind.DEFINED && !isExact(obligation, relation)) {
             return new Execution.Undefined("in the counterexample found among " + decoding.n()
-                    + " processes an operation is not defined, but the round does not come to it: it leaves a loop before,"
+                    + " processes an operation is not defined, but the code does not come to it: it leaves a loop or a quantifier before,"
                     + " or assertions are disabled (java -ea enables them)");
         }
         throw new AssertionError("the model that refutes \"" + obligation.name() + "\" of " + protocol.name()
@@ -286,8 +286,15 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
     }
 
     /** Whether the code throws whenever the operation is not defined. */
-    private static boolean isExact(Obligation obligation, RoundRelation relation) {
-        return relation.defined().stream()
+    private boolean isExact(Obligation obligation, RoundRelation relation) {
+        List<StatedClaim> claims = new ArrayList<>(system.claims());
+        for (GoodRounds chain : system.terminations()) {
+            chain.start().ifPresent(claims::add);
+            chain.links().forEach(link -> claims.add(link.reached()));
+        }
+        return Stream.concat(
+                        relation.defined().stream(),
+                        claims.stream().flatMap(claim -> claim.at().stream()).flatMap(at -> at.defined().stream()))
                 .filter(each -> isAbout(obligation, each))
                 .allMatch(Definedness::exact);
     }
