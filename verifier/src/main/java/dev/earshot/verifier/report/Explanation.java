@@ -36,7 +36,8 @@ final class Explanation {
         String others =
                 given.claims().stream().map(claim -> "\"" + claim + "\"").collect(Collectors.joining(", "));
         return given.broken()
-                ? "its proof rests on " + others + ", of which not all are true"
+                ? "its proof rests on " + others
+                        + (given.claims().size() == 1 ? ", which is not true" : ", of which not all are true")
                 : "it is proved if these are, which are not: " + others;
     }
 
