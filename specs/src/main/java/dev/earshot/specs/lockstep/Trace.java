@@ -2,7 +2,9 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -53,10 +55,12 @@ public record Trace(
         GoodPhaseWatch<P> goodPhases = new GoodPhaseWatch<>(protocol, watched);
         List<List<List<Object>>> states = new ArrayList<>();
         Optional<Violation> violation = Optional.empty();
+        Optional<Spec.Constraint<P>> broken = Optional.empty();
         int done = 0;
         try {
             while (true) {
                 states.add(values(run));
+                broken = broken.or(() -> brokenConstraint(run));
                 if (watched.test(Violation.DEFINEDNESS)) {
                     run.checkOutputs();
                 }
@@ -73,8 +77,27 @@ public record Trace(
             violation = Optional.of(Violation.undefined(e));
         }
         run.refuseSharing();
+        if (violation.isPresent()
+                && broken.isPresent()
+                && protocol.brokenConstraint(schedule.n(), schedule.coordination())
+                        .isEmpty()) {
+            throw new ProtocolException("the constraint \"" + broken.get().name() + "\" at "
+                    + ProtocolException.place(broken.get().where())
+                    + " becomes false during a run, which then refutes nothing; a constraint speaks of parameters and"
+                    + " n() only: say it with given or assume");
+        }
         Schedule executed = schedule.first(done).with(coins.made());
         return new Trace(executed, protocol.fields().names(), states, violation);
+    }
+
+    private static <P extends RoundProcess<?, ?>> Optional<Spec.Constraint<P>> brokenConstraint(Lockstep<P> run) {
+        return run.protocol().spec().constraints().stream()
+                .filter(constraint -> !Evaluation.holds(
+                        constraint.name(),
+                        constraint.where(),
+                        run.round(),
+                        () -> run.now().processes().stream().allMatch(constraint.condition()::holds)))
+                .findFirst();
     }
 
     /** Executes the schedule without checking claims, and ends the trace with this violation of determinism. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
@@ -94,6 +95,20 @@ class PremisesTest {
         assertThat(Explorer.explore(protocol, ExplorationOptions.of(2))).isInstanceOf(Exploration.Holds.class);
         assertThatThrownBy(() -> Explorer.explore(protocol, ExplorationOptions.of(3)))
                 .hasMessage("Echo cannot run as asked: it demands one of the first two (n = 3, f = 0)");
+    }
+
+    @Test
+    void a_constraint_on_the_state_is_refused_where_a_run_that_breaks_it_would_refute() {
+        Protocol<Echo> protocol = Protocol.of(() -> new Echo(0), spec -> {
+            spec.constrain("lowered", p -> !p.raised);
+            spec.invariant("none is raised", g -> g.none(p -> p.raised));
+        });
+
+        assertThatThrownBy(() -> Explorer.explore(protocol, ExplorationOptions.of(2)))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageMatching(
+                        "the constraint \"lowered\" at PremisesTest.java:\\d+ becomes false during a run, .*");
+        assertThatThrownBy(() -> Sampler.of(protocol, 2).runs(100).sample()).hasMessageContaining("\"lowered\"");
     }
 
     /** Waits for n - f, and assumes that so many fewer than that arrive unaltered. */
