@@ -7,6 +7,7 @@ import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Parameter;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
@@ -144,6 +145,20 @@ class DistinctTest {
         protected void init(Integer input) {
             near = new Near(input);
         }
+    }
+
+    @Test
+    void maps_of_values_with_an_equality_of_their_own_are_refused_with_advice_for_maps() {
+        Protocol<Vague> protocol = Protocol.of(
+                Vague::new,
+                spec -> spec.property(
+                        "alike",
+                        g -> g.forAll(p -> PidMap.of(g.n(), q -> p.near).equals(PidMap.of(g.n(), q -> new Near(0))))));
+
+        assertThat(new Verifier().verify(protocol).refusals())
+                .singleElement()
+                .satisfies(refusal -> assertThat(refusal.text())
+                        .contains("Near, which has an equals of its own; compare the entries of the maps one by one"));
     }
 
     @Test

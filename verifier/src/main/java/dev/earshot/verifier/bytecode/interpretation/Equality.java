@@ -157,22 +157,24 @@ public final class Equality {
      * could depend on their order.
      */
     public static void requireBuiltIn(Call call, Datum datum) {
+        requireBuiltIn(call, datum, "count what tells them apart, as in " + call.name() + "(p -> p.value.key())");
+    }
+
+    private static void requireBuiltIn(Call call, Datum datum, String advice) {
         if (datum instanceof Datum.Maybe maybe) {
-            requireBuiltIn(call, maybe.content());
+            requireBuiltIn(call, maybe.content(), advice);
         } else if (datum instanceof Datum.Table table) {
-            requireBuiltIn(call, table.content());
+            requireBuiltIn(call, table.content(), advice);
         } else if (datum instanceof Datum.Choice choice) {
-            choice.cases().forEach(each -> requireBuiltIn(call, each.content()));
+            choice.cases().forEach(each -> requireBuiltIn(call, each.content(), advice));
         } else if (datum instanceof Datum.Product product) {
             if (isWritten(call.machine(), call.machine().files.selected(product.type(), "equals", EQUALS))) {
                 String name = product.type().getSimpleName();
                 throw new Unreadable(
-                        call.name() + " of values of " + name
-                                + ", which has an equals of its own; count what tells them apart," + " as in "
-                                + call.name() + "(p -> p.value.key())",
+                        call.name() + " of values of " + name + ", which has an equals of its own; " + advice,
                         call.name());
             }
-            product.components().forEach(each -> requireBuiltIn(call, each));
+            product.components().forEach(each -> requireBuiltIn(call, each, advice));
         }
     }
 
@@ -205,8 +207,9 @@ public final class Equality {
             return options(call, first, second);
         }
         if (left instanceof Datum.Table first && right instanceof Datum.Table second) {
-            requireBuiltIn(call, first);
-            requireBuiltIn(call, second);
+            String advice = "compare the entries of the maps one by one, or leave that equals out";
+            requireBuiltIn(call, first, advice);
+            requireBuiltIn(call, second, advice);
             Var key = first.key().renewed();
             Call each = call.on(call.path().each(key, Literal.TRUE, false));
             return Terms.forAll(key, nullSafe(each, new Val.Data(first.at(key)), new Val.Data(second.at(key))));
