@@ -37,6 +37,7 @@ public final class Watchdog {
     private final ThreadGroup threads = new ThreadGroup("earshot-command");
     private Map<Thread, Suspect> suspects = Map.of();
     private long beats = Heartbeat.count();
+    private boolean interrupted;
 
     private Watchdog(Predicate<StackTraceElement> isAuthors) {
         this.isAuthors = isAuthors;
@@ -57,6 +58,17 @@ public final class Watchdog {
         Thread worker = new Thread(threads, task, "earshot-command");
         worker.setDaemon(true);
         worker.start();
+        try {
+            return awaited(task, worker);
+        } finally {
+            if (interrupted) {
+                // the work may have ended without noticing, and the caller must
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private <T> T awaited(FutureTask<T> task, Thread worker) throws Exception {
         while (true) {
             try {
                 return task.get(1000 / SAMPLES_PER_SECOND, TimeUnit.MILLISECONDS);
@@ -67,6 +79,7 @@ public final class Watchdog {
                     throw new InputException(message(hanging.get()));
                 }
             } catch (InterruptedException e) {
+                interrupted = true;
                 worker.interrupt();
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof Error error) {
