@@ -18,13 +18,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CatalogTest {
     private static final Path TABLE = Path.of("src/test/golden/protocols.md");
-    private static final Path README = Path.of("../README.md");
 
     /** Lines of others; the README says where they are from. */
     private static final Map<String, String> PSYNC = Map.of(
@@ -118,7 +116,7 @@ class CatalogTest {
                 .hasMessage("n = 0; there is at least one process");
     }
 
-    /** The table that the README shows, with the proofs that {@link CatalogProofTest} has recorded. */
+    /** The table of algorithms, with the proofs that {@link CatalogProofTest} has recorded. */
     @Test
     void the_table_of_protocols_is_up_to_date() throws IOException {
         String table =
@@ -127,14 +125,9 @@ class CatalogTest {
         if (Boolean.getBoolean("golden.update")) {
             Files.createDirectories(TABLE.getParent());
             Files.writeString(TABLE, table);
-            Files.writeString(
-                    README,
-                    Files.readString(README)
-                            .replaceFirst("(?m)^\\| protocol \\|.*\\n(\\|.*\\n)+", Matcher.quoteReplacement(table)));
         }
 
         assertThat(table).isEqualTo(Files.readString(TABLE));
-        assertThat(Files.readString(README)).contains(table);
     }
 
     private static String row(Entry entry) {
