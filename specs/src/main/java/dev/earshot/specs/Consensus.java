@@ -92,4 +92,59 @@ public final class Consensus {
     public static <P extends RoundProcess<?, ?>> StateClaim<P> allDecided() {
         return g -> g.forAll(p -> p.output().isPresent());
     }
+
+    /**
+     * No two processes decide differently, where the decision is given by its fields.
+     *
+     * @deprecated use {@link #agreement()}, which is about the output that users see
+     */
+    @Deprecated(since = "0.2.0")
+    public static <P, V> StateClaim<P> agreement(Condition<P> decided, Term<P, V> decision) {
+        return g -> g.forAll(p -> g.forAll(
+                q -> !decided.holds(p) || !decided.holds(q) || decision.of(p).equals(decision.of(q))));
+    }
+
+    /**
+     * Every decision is the initial value of some process, where the decision is given by its fields.
+     *
+     * @deprecated use {@link #validity(Term)}, which is about the output that users see
+     */
+    @Deprecated(since = "0.2.0")
+    public static <P, V> PairClaim<P> validity(Term<P, V> value, Condition<P> decided, Term<P, V> decision) {
+        return (init, now) -> now.forAll(
+                p -> !decided.holds(p) || init.exists(q -> value.of(q).equals(decision.of(p))));
+    }
+
+    /**
+     * If all start with one value, no other is decided, where the decision is given by its fields.
+     *
+     * @deprecated use {@link #unanimity(Term)}, which is about the output that users see
+     */
+    @Deprecated(since = "0.2.0")
+    public static <P, V> PairClaim<P> unanimity(Term<P, V> value, Condition<P> decided, Term<P, V> decision) {
+        return (init, now) -> now.forAll(p -> !decided.holds(p)
+                || init.exists(q -> value.of(q).equals(decision.of(p)))
+                || init.exists(q -> init.exists(r -> !value.of(q).equals(value.of(r)))));
+    }
+
+    /**
+     * A process that has decided keeps its decision, where the decision is given by its fields.
+     *
+     * @deprecated use {@link #irrevocability()}, which is about the output that users see
+     */
+    @Deprecated(since = "0.2.0")
+    public static <P, V> PairClaim<P> irrevocability(Condition<P> decided, Term<P, V> decision) {
+        return (before, after) -> before.forAll(p -> !decided.holds(p)
+                || decided.holds(after.at(p)) && decision.of(after.at(p)).equals(decision.of(p)));
+    }
+
+    /**
+     * Every process satisfies the condition.
+     *
+     * @deprecated use {@link #allDecided()}, which is about the output that users see
+     */
+    @Deprecated(since = "0.2.0")
+    public static <P> StateClaim<P> allDecided(Condition<P> decided) {
+        return g -> g.forAll(decided);
+    }
 }

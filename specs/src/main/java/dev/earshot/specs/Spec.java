@@ -127,6 +127,16 @@ public final class Spec<P> {
                 rounds -> claims.set(place, new Claim.OfState<>(stated.kind(), name, rounds, claim, stated.where())));
     }
 
+    /**
+     * Holds after each execution of the round, at the start of the next one.
+     *
+     * @deprecated use {@code invariant(name, claim).after(round)}, which takes several rounds
+     */
+    @Deprecated(since = "0.2.0")
+    public void invariantAfter(Class<?> round, String name, StateClaim<P> claim) {
+        invariant(name, claim).after(round);
+    }
+
     private Claim.OfState<P> ofState(Claim.Kind kind, String name, StateClaim<P> claim) {
         return new Claim.OfState<>(kind, unique(name), List.of(), claim, caller());
     }
