@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  * A shell session in a document, replayed. Each command begins with {@code $ } and may go on after a backslash at the end
  * of a line; what follows is what it prints, on stdout and stderr.
  *
- * <p>The commands there are: {@code ./earshot …}, run in this JVM; {@code javac …}; {@code cat FILE};
+ * <p>The commands there are: {@code earshot …} or {@code ./earshot …}, run in this JVM;
+ * {@code javac …}; {@code cat FILE};
  * {@code echo $?}, the exit code of the command before; {@code git clone …} and {@code cd …}, which a reader of
  * the document does once and the test not at all; and {@code mvn …}, which must be what {@code .ci/run} runs.
  */
@@ -41,7 +42,7 @@ final class Transcript {
     private String replay(Block block) {
         List<String> lines = block.lines();
         if (lines.isEmpty() || !lines.get(0).startsWith("$ ")) {
-            return block.place() + ": a console block begins with a command, \"$ ./earshot …\"";
+            return block.place() + ": a console block begins with a command, \"$ earshot …\"";
         }
         for (int i = 0; i < lines.size(); ) {
             StringBuilder command = new StringBuilder(lines.get(i++).substring(2));
@@ -80,7 +81,7 @@ final class Transcript {
                 return "$ " + command + " takes a shell; write plain words, or '…' and \"…\"";
             }
             switch (words.get(0)) {
-                case "./earshot" -> {
+                case "earshot", "./earshot" -> {
                     Ran ran = Ran.in(root, words.subList(1, words.size()).toArray(String[]::new));
                     exit = ran.exit();
                     printed = ran.both();
@@ -88,7 +89,7 @@ final class Transcript {
                 case "javac" -> printed = javac(words);
                 case "cat" -> printed = read(words.get(1));
                 default -> {
-                    return "$ " + command + " cannot be replayed; there are ./earshot, javac, cat FILE, echo $?,"
+                    return "$ " + command + " cannot be replayed; there are earshot, javac, cat FILE, echo $?,"
                             + " git clone, cd and mvn";
                 }
             }

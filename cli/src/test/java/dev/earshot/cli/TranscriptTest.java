@@ -1,10 +1,12 @@
 package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,7 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every shell session in the documents prints what the documents say. */
+/**
+ * Every shell session in the documents prints what the documents say.
+ *
+ * <p>{@code -Dtranscripts=claims.md,README.md} replays only the pages of these names.
+ */
 class TranscriptTest {
     /**
      * What the sessions need of a clone in which nothing was run yet: none depends on what an earlier build or another
@@ -39,12 +45,43 @@ class TranscriptTest {
 
     @TestFactory
     Stream<DynamicTest> every_shell_session_of_the_documents_prints_what_they_say() {
-        return Repository.documents().stream()
+        return pages(System.getProperty("transcripts", "")).stream()
                 .flatMap(file -> Block.of(file).stream())
                 .filter(block -> block.language().equals("console"))
                 .map(block -> DynamicTest.dynamicTest(
                         block.place(),
                         () -> assertThat(Transcript.fault(block, clone)).isEmpty()));
+    }
+
+    /** The documents whose paths end in one of the names, which are separated by commas; all if there is no name. */
+    private static List<Path> pages(String names) {
+        List<Path> all = Repository.documents();
+        if (names.isEmpty()) {
+            return all;
+        }
+        List<Path> chosen = new ArrayList<>();
+        for (String name : names.split(",")) {
+            List<Path> named = all.stream().filter(file -> file.endsWith(name)).toList();
+            assertThat(named).as("the pages named %s", name).isNotEmpty();
+            chosen.addAll(named);
+        }
+        return chosen;
+    }
+
+    @Test
+    void pages_are_chosen_by_name_and_an_unknown_name_fails() {
+        assertThat(pages("")).isEqualTo(Repository.documents());
+        assertThat(pages("model.md,docs/trust.md"))
+                .containsExactly(
+                        Repository.root().resolve("docs/model.md"),
+                        Repository.root().resolve("docs/trust.md"));
+        assertThatThrownBy(() -> pages("modle.md")).hasMessageContaining("the pages named modle.md");
+    }
+
+    @Test
+    void the_installed_command_is_replayed_like_that_of_a_clone() throws IOException {
+        assertThat(fault("$ earshot --version", "earshot …")).isEmpty();
+        assertThat(fault("$ earshot --version", "something else")).isNotEmpty();
     }
 
     @Test
@@ -87,11 +124,11 @@ class TranscriptTest {
         assertThat(fault("$ ./earshot list | head", "…"))
                 .isEqualTo("DOC.md:1: $ ./earshot list | head takes a shell; write plain words, or '…' and \"…\"");
         assertThat(fault("$ make all"))
-                .isEqualTo("DOC.md:1: $ make all cannot be replayed; there are ./earshot, javac, cat FILE, echo $?,"
+                .isEqualTo("DOC.md:1: $ make all cannot be replayed; there are earshot, javac, cat FILE, echo $?,"
                         + " git clone, cd and mvn");
         assertThat(fault("./earshot list"))
-                .isEqualTo("DOC.md:1: a console block begins with a command, \"$ ./earshot …\"");
-        assertThat(fault()).isEqualTo("DOC.md:1: a console block begins with a command, \"$ ./earshot …\"");
+                .isEqualTo("DOC.md:1: a console block begins with a command, \"$ earshot …\"");
+        assertThat(fault()).isEqualTo("DOC.md:1: a console block begins with a command, \"$ earshot …\"");
     }
 
     @Test
