@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
  * @param lines what is in it
  */
 record Block(Path file, int line, String language, String above, List<String> lines) {
-    /** The languages there are: two that tests replay and compare, and those of which nothing is claimed. */
-    private static final Set<String> LANGUAGES = Set.of("console", "java", "text", "json", "xml", "mermaid", "yaml");
+    /** The languages there are: three that tests replay, apply and compare, and those of which nothing is claimed. */
+    private static final Set<String> LANGUAGES =
+            Set.of("console", "diff", "java", "text", "json", "xml", "mermaid", "yaml");
 
     private static final Pattern FENCE = Pattern.compile("( *)(`{3,}|~{3,})(.*)");
 

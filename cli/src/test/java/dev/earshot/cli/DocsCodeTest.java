@@ -84,8 +84,9 @@ class DocsCodeTest {
     void a_block_of_an_unknown_language_or_without_an_end_stops_the_tests() {
         assertThatThrownBy(() -> fault("```\nplain\n```\n"))
                 .isInstanceOf(AssertionError.class)
-                .hasMessage(folder.resolve("DOC.md") + ":1: a block of \"\"; write one of"
-                        + " [console, java, json, mermaid, text, xml, yaml]: console is replayed, java is compared");
+                .hasMessage(
+                        folder.resolve("DOC.md") + ":1: a block of \"\"; write one of"
+                                + " [console, diff, java, json, mermaid, text, xml, yaml]: console is replayed, java is compared");
         assertThatThrownBy(() -> fault("~~~ sh\nls\n~~~\n")).isInstanceOf(AssertionError.class);
         assertThatThrownBy(() -> fault("```java\na();\n"))
                 .isInstanceOf(AssertionError.class)

@@ -1,5 +1,7 @@
 package dev.earshot.cli;
 
+import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -12,31 +14,39 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 
 /**
  * A shell session in a document, replayed. Each command begins with {@code $ } and may go on after a backslash at the end
  * of a line; what follows is what it prints, on stdout and stderr.
  *
- * <p>The commands there are: {@code earshot …} or {@code ./earshot …}, run in this JVM;
- * {@code javac …}; {@code cat FILE};
- * {@code echo $?}, the exit code of the command before; {@code git clone …} and {@code cd …}, which a reader of
- * the document does once and the test not at all; and {@code mvn …}, which must be what {@code .ci/run} runs.
+ * <p>The commands are {@code earshot …} or {@code ./earshot …}, run in this JVM; {@code javac …} and {@code java …};
+ * {@code cp -r FROM TO}; {@code cd FOLDER}; {@code cat FILE}; {@code echo $?}, the exit code of the command before; and
+ * {@code mvn -q compile}, for which javac stands in. Two are not run: {@code git clone …}, and any other {@code mvn …},
+ * which must be a line of {@code .ci/run}. A path below {@code ~/.local} is one of an installed Earshot.
+ *
+ * <p>The blocks of one page share a transcript, and so its files and its current folder.
  */
 final class Transcript {
     private static final Pattern MEASURED = Pattern.compile("[0-9]+\\.[0-9]+ (s|ms|us)\\b");
     private static final Pattern WORD = Pattern.compile("\\s*((?:[^\\s'\"\\\\]|'[^']*'|\"[^\"]*\"|\\\\.)+)");
     private static final Pattern SHELL_ONLY = Pattern.compile("[|<>&;*?`~(){}#]|\\$");
 
-    private final Path root;
+    private static final String INSTALLED = "~/.local/";
+    private static final String JAR = INSTALLED + "lib/earshot/earshot-cli.jar";
+    private static final String MANUAL = INSTALLED + "share/doc/earshot/";
+
+    private Path folder;
     private int exit;
 
-    private Transcript(Path root) {
-        this.root = root;
+    /** Starts in the folder. */
+    Transcript(Path folder) {
+        this.folder = folder;
     }
 
-    /** What is wrong with a block, or an empty string if its commands print what it says. */
-    static String fault(Block block, Path root) {
-        return new Transcript(root).replay(block);
+    /** What is wrong with a block, or an empty string if its commands print what it says, or its diff applies. */
+    String fault(Block block) {
+        return block.language().equals("diff") ? Edit.fault(block, folder) : replay(block);
     }
 
     private String replay(Block block) {
@@ -63,13 +73,13 @@ final class Transcript {
     }
 
     private String replay(String command, List<String> expected) {
-        if (command.startsWith("mvn ")) {
-            boolean tested = read(".ci/run").lines().anyMatch(command::equals);
+        if (command.startsWith("mvn ") && !command.equals("mvn -q compile")) {
+            boolean tested = read(Repository.root().resolve(".ci/run")).lines().anyMatch(command::equals);
             return tested && (expected.isEmpty() || expected.equals(List.of("…")))
                     ? ""
                     : "$ " + command + " is not a line of .ci/run, or is followed by more than a line …";
         }
-        if (command.startsWith("git clone ") || command.startsWith("cd ")) {
+        if (command.startsWith("git clone ") || command.equals("cd earshot")) {
             return expected.isEmpty() ? "" : "$ " + command + " is not replayed, so nothing may be said to come of it";
         }
         String printed;
@@ -82,14 +92,19 @@ final class Transcript {
             }
             switch (words.get(0)) {
                 case "earshot", "./earshot" -> {
-                    Ran ran = Ran.in(root, words.subList(1, words.size()).toArray(String[]::new));
+                    Ran ran = earshot(words);
                     exit = ran.exit();
                     printed = ran.both();
                 }
-                case "javac" -> printed = javac(words);
-                case "cat" -> printed = read(words.get(1));
+                case "javac" -> printed = javac(words.subList(1, words.size()));
+                case "mvn" -> printed = compileProject();
+                case "java" -> printed = java(words.subList(1, words.size()));
+                case "cp" -> printed = copy(path(words.get(words.size() - 2)), path(words.get(words.size() - 1)));
+                case "cd" -> printed = enter(path(words.get(1)));
+                case "cat" -> printed = read(path(words.get(1)));
                 default -> {
-                    return "$ " + command + " cannot be replayed; there are earshot, javac, cat FILE, echo $?,"
+                    return "$ " + command
+                            + " cannot be replayed; there are earshot, javac, java, cp, cat FILE, echo $?,"
                             + " git clone, cd and mvn";
                 }
             }
@@ -107,7 +122,8 @@ final class Transcript {
         while (matcher.find() && matcher.start() == end) {
             end = matcher.end();
             String word = matcher.group(1);
-            String bare = word.replaceAll("'[^']*'", "")
+            String bare = word.replaceFirst("^" + Pattern.quote(INSTALLED), "")
+                    .replaceAll("'[^']*'", "")
                     .replaceAll("\"[^\"$`]*\"", "")
                     .replaceAll("\\\\.", "");
             if (SHELL_ONLY.matcher(bare).find() || bare.contains("\"")) {
@@ -155,17 +171,100 @@ final class Transcript {
     }
 
     private String normalised(String text) {
-        return MEASURED.matcher(text.replace(root.toString(), ".")).replaceAll("<time>");
+        return MEASURED.matcher(text.replace(folder.toString(), ".")).replaceAll("<time>");
     }
 
-    private String javac(List<String> words) {
+    /** Runs the command as a launcher does, which tells it the word that started it. */
+    private Ran earshot(List<String> words) {
+        String before = System.setProperty("earshot.command", words.get(0));
         try {
-            Path compiler = Path.of(System.getProperty("java.home"), "bin", "javac");
-            List<String> command = Stream.concat(
-                            Stream.of(compiler.toString()), words.stream().skip(1))
-                    .toList();
+            return Ran.in(
+                    folder,
+                    words.stream()
+                            .skip(1)
+                            .map(word -> word.startsWith(MANUAL) ? path(word).toString() : word)
+                            .toArray(String[]::new));
+        } finally {
+            if (before == null) {
+                System.clearProperty("earshot.command");
+            } else {
+                System.setProperty("earshot.command", before);
+            }
+        }
+    }
+
+    private Path path(String word) {
+        return word.startsWith(MANUAL)
+                ? Repository.root().resolve(word.substring(MANUAL.length()))
+                : folder.resolve(word).normalize();
+    }
+
+    /** The class path of this test stands for the installed jar, and the modules of this clone for their own. */
+    private String classPath(String written) {
+        return Stream.of(written.split(":"))
+                .map(entry -> entry.equals(JAR)
+                        ? System.getProperty("java.class.path")
+                        : (entry.endsWith("/target/classes") ? Repository.root().resolve(entry) : path(entry))
+                                .toString())
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    private List<String> resolved(List<String> arguments) {
+        List<String> all = new ArrayList<>();
+        String before = "";
+        for (String word : arguments) {
+            boolean isPath = before.equals("-d") || word.endsWith(".java");
+            all.add(before.equals("-cp") ? classPath(word) : isPath ? path(word).toString() : word);
+            before = word;
+        }
+        return all;
+    }
+
+    private String javac(List<String> arguments) {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+        exit = ToolProvider.getSystemJavaCompiler()
+                .run(null, said, said, resolved(arguments).toArray(String[]::new));
+        return said.toString(StandardCharsets.UTF_8);
+    }
+
+    private String compileProject() {
+        List<String> arguments = new ArrayList<>(List.of("-g", "-cp", JAR, "-d", "target/classes"));
+        try (Stream<Path> files = Files.walk(path("src/main/java"))) {
+            files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(arguments::add);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return javac(arguments);
+    }
+
+    /** Copies a file or a folder, into the target if that is a folder. */
+    static String copy(Path from, Path to) {
+        Path target = Files.isDirectory(to) ? to.resolve(from.getFileName()) : to;
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, target.resolve(from.relativize(file)));
+            }
+            return "";
+        } catch (IOException e) {
+            return "cp: " + e + "\n";
+        }
+    }
+
+    private String enter(Path next) {
+        if (!Files.isDirectory(next)) {
+            return "cd: no folder " + next + "\n";
+        }
+        folder = next;
+        return "";
+    }
+
+    private String java(List<String> arguments) {
+        try {
+            Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+            List<String> command = new ArrayList<>(List.of(java.toString(), "-XX:TieredStopAtLevel=1"));
+            command.addAll(resolved(arguments));
             Process process = new ProcessBuilder(command)
-                    .directory(root.toFile())
+                    .directory(folder.toFile())
                     .redirectErrorStream(true)
                     .start();
             String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -174,13 +273,13 @@ final class Transcript {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
-            throw new AssertionError("interrupted while javac ran", e);
+            throw new AssertionError("interrupted while java ran", e);
         }
     }
 
-    private String read(String file) {
+    private static String read(Path file) {
         try {
-            return Files.readString(root.resolve(file));
+            return Files.readString(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

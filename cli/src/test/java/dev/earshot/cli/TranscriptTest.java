@@ -4,13 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,36 +23,55 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dtranscripts=claims.md,README.md} replays only the pages of these names.
  */
 class TranscriptTest {
-    /**
-     * What the sessions need of a clone in which nothing was run yet: none depends on what an earlier build or another
-     * compiler left behind, and none touches what somebody keeps in {@code target/earshot}.
-     */
+    /** The pages whose sessions prove much, and are replayed only with {@code -Pheavy}. */
+    private static final Set<String> HEAVY = Set.of("invariants.md", "variants.md", "verdicts.md", "verification.md");
+
+    /** Has a fresh folder for each page, so that none depends on what another page or an earlier build left behind. */
     @TempDir
-    static Path clone;
+    static Path folders;
 
     @TempDir
     Path folder;
 
-    @BeforeAll
-    static void clone_the_project() throws IOException {
-        for (String part : List.of(".ci", "docs", "rounds-runtime/target/classes", "specs/target/classes")) {
-            Files.createDirectories(clone.resolve(part).getParent());
-            try (Stream<Path> files = Files.walk(Repository.root().resolve(part))) {
-                for (Path file : files.toList()) {
-                    Files.copy(file, clone.resolve(Repository.root().relativize(file)));
-                }
-            }
-        }
-    }
-
     @TestFactory
     Stream<DynamicTest> every_shell_session_of_the_documents_prints_what_they_say() {
-        return pages(System.getProperty("transcripts", "")).stream()
-                .flatMap(file -> Block.of(file).stream())
-                .filter(block -> block.language().equals("console"))
+        String names = System.getProperty("transcripts", "");
+        return pages(names).stream()
+                .filter(page -> !names.isEmpty() || !isHeavy(page))
+                .flatMap(TranscriptTest::replayed);
+    }
+
+    @Tag("heavy")
+    @TestFactory
+    Stream<DynamicTest> the_expensive_sessions_print_what_the_documents_say() {
+        return pages("").stream().filter(TranscriptTest::isHeavy).flatMap(TranscriptTest::replayed);
+    }
+
+    private static boolean isHeavy(Path page) {
+        return HEAVY.contains(page.getFileName().toString());
+    }
+
+    private static Stream<DynamicTest> replayed(Path page) {
+        List<Block> blocks = Block.of(page).stream()
+                .filter(block -> Set.of("console", "diff").contains(block.language()))
+                .toList();
+        Path start;
+        try {
+            start = Files.createTempDirectory(folders, "page");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        // only a page that is written for a clone finds the example files in its folder
+        if (blocks.stream()
+                .flatMap(block -> block.lines().stream())
+                .anyMatch(line -> line.matches("(.*[ =('])?docs/.*"))) {
+            assertThat(Transcript.copy(Repository.root().resolve("docs"), start))
+                    .isEmpty();
+        }
+        Transcript transcript = new Transcript(start);
+        return blocks.stream()
                 .map(block -> DynamicTest.dynamicTest(
-                        block.place(),
-                        () -> assertThat(Transcript.fault(block, clone)).isEmpty()));
+                        block.place(), () -> assertThat(transcript.fault(block)).isEmpty()));
     }
 
     /** The documents whose paths end in one of the names, which are separated by commas; all if there is no name. */
@@ -124,8 +145,9 @@ class TranscriptTest {
         assertThat(fault("$ ./earshot list | head", "…"))
                 .isEqualTo("DOC.md:1: $ ./earshot list | head takes a shell; write plain words, or '…' and \"…\"");
         assertThat(fault("$ make all"))
-                .isEqualTo("DOC.md:1: $ make all cannot be replayed; there are earshot, javac, cat FILE, echo $?,"
-                        + " git clone, cd and mvn");
+                .isEqualTo(
+                        "DOC.md:1: $ make all cannot be replayed; there are earshot, javac, java, cp, cat FILE, echo $?,"
+                                + " git clone, cd and mvn");
         assertThat(fault("./earshot list"))
                 .isEqualTo("DOC.md:1: a console block begins with a command, \"$ earshot …\"");
         assertThat(fault()).isEqualTo("DOC.md:1: a console block begins with a command, \"$ earshot …\"");
@@ -140,6 +162,32 @@ class TranscriptTest {
     }
 
     @Test
+    void examples_are_copied_from_the_installed_manual_and_compiled_against_the_installed_jar() throws IOException {
+        assertThat(fault(
+                        "$ cp -r ~/.local/share/doc/earshot/docs/tutorial/tutorial .",
+                        "$ cd tutorial",
+                        "$ javac -cp ~/.local/lib/earshot/earshot-cli.jar -d classes MajorityVote.java"))
+                .isEmpty();
+        assertThat(folder.resolve("tutorial/classes/tutorial/MajorityVote.class"))
+                .exists();
+        assertThat(fault("$ cp ~/.local/share/doc/earshot/docs/nothing .")).contains("NoSuchFileException");
+        assertThat(fault("$ cd nowhere")).contains("cd: no folder");
+        assertThat(fault("$ cat ~/other")).contains("takes a shell");
+    }
+
+    @Test
+    void a_diff_changes_the_one_place_that_it_quotes() throws IOException {
+        Path file = Files.writeString(folder.resolve("A.txt"), "  a\n  b\n  a\n  c\n");
+
+        assertThat(edit("--- A.txt", "-a")).isEqualTo("DOC.md:1: A.txt does not have exactly once\na");
+        assertThat(edit("--- A.txt", "-d")).isEqualTo("DOC.md:1: A.txt does not have exactly once\nd");
+        assertThat(edit("--- B.txt", "-a")).isEqualTo("DOC.md:1: no earlier command of the page made B.txt");
+        assertThat(edit("-a")).isEqualTo("DOC.md:1: a diff block begins with \"--- FILE\"");
+        assertThat(edit("--- A.txt", "-a", "+x", " b", "@@", " c", "+y")).isEmpty();
+        assertThat(file).hasContent("x\nb\n  a\nc\ny\n");
+    }
+
+    @Test
     void words_are_split_as_a_shell_splits_them() {
         assertThat(Transcript.words("./earshot run  'a b' \"c d\" e\\ f --under=g'h'"))
                 .isEqualTo(List.of("./earshot", "run", "a b", "c d", "e f", "--under=gh"));
@@ -149,8 +197,17 @@ class TranscriptTest {
     }
 
     private String fault(String... lines) throws IOException {
+        return block("console", lines);
+    }
+
+    private String edit(String... lines) throws IOException {
+        return block("diff", lines);
+    }
+
+    private String block(String language, String... lines) throws IOException {
         Path file = folder.resolve("DOC.md");
-        Files.writeString(file, "```console\n" + String.join("\n", lines) + (lines.length > 0 ? "\n" : "") + "```\n");
-        return Transcript.fault(Block.of(file).get(0), clone);
+        Files.writeString(
+                file, "```" + language + "\n" + String.join("\n", lines) + (lines.length > 0 ? "\n" : "") + "```\n");
+        return new Transcript(folder).fault(Block.of(file).get(0));
     }
 }
