@@ -1,2 +1,5 @@
 /** The list of algorithms by name. */
+@Api
 package dev.earshot.protocols;
+
+import dev.earshot.specs.api.Api;

@@ -1,2 +1,5 @@
 /** The front door of the verifier: what is asked, and what is known afterwards. */
+@Api
 package dev.earshot.verifier;
+
+import dev.earshot.specs.api.Api;

@@ -9,6 +9,7 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.Recovered;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +22,9 @@ import java.util.function.Supplier;
  * sync. For one thread.
  *
  * @param <P> the process
+ * @hidden
  */
+@Internal
 public final class JournalFile<P extends RoundProcess<?, ?>> {
     /** The first byte of a file; it changes when what follows does. */
     private static final int FORM = 1;

@@ -5,8 +5,14 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.NullMessage;
+import dev.earshot.specs.api.Internal;
 
-/** Writes and reads the batches of one algorithm as bytes. It is not thread-safe. */
+/**
+ * Writes and reads the batches of one algorithm as bytes. It is not thread-safe.
+ *
+ * @hidden
+ */
+@Internal
 public final class BatchCodec {
     /** The version of the format. It is the first byte of a frame. */
     private static final int FORM = 1;

@@ -1,8 +1,14 @@
 package dev.earshot.runtime.member;
 
+import dev.earshot.specs.api.Internal;
 import java.util.Objects;
 
-/** A transport that delivers exactly the messages that a {@link Hearing} allows. */
+/**
+ * A transport that delivers exactly the messages that a {@link Hearing} allows.
+ *
+ * @hidden
+ */
+@Internal
 public final class FilteringTransport implements Transport {
     private final int from;
     private final Transport transport;

@@ -1,6 +1,13 @@
 package dev.earshot.runtime.member;
 
-/** Fixes in advance who hears whom. */
+import dev.earshot.specs.api.Internal;
+
+/**
+ * Fixes in advance who hears whom.
+ *
+ * @hidden
+ */
+@Internal
 @FunctionalInterface
 public interface Hearing {
     /** Whether the process hears what another one sends to it in the round. */

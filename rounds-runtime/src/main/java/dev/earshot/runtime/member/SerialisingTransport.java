@@ -1,8 +1,14 @@
 package dev.earshot.runtime.member;
 
 import dev.earshot.runtime.codec.MessageCodec;
+import dev.earshot.specs.api.Internal;
 
-/** Writes each batch as bytes and reads it back, as between machines. So processes share no object. */
+/**
+ * Writes each batch as bytes and reads it back, as between machines. So processes share no object.
+ *
+ * @hidden
+ */
+@Internal
 public final class SerialisingTransport implements Transport {
     private final BatchCodec codec;
     private final Transport transport;

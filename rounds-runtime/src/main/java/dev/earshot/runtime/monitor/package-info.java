@@ -1,2 +1,5 @@
 /** Checks runs against the reference semantics and against the claims of their algorithms. */
+@Api
 package dev.earshot.runtime.monitor;
+
+import dev.earshot.specs.api.Api;

@@ -1,2 +1,5 @@
 /** Mutual TLS, with certificates that name processes. */
+@Api
 package dev.earshot.runtime.tls;
+
+import dev.earshot.specs.api.Api;

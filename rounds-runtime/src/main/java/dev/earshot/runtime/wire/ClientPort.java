@@ -2,6 +2,7 @@ package dev.earshot.runtime.wire;
 
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.tls.Tls;
+import dev.earshot.specs.api.Internal;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -13,7 +14,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 
-/** Accepts a bounded number of clients, greets each, and serves it on a thread of its own. */
+/**
+ * Accepts a bounded number of clients, greets each, and serves it on a thread of its own.
+ *
+ * @hidden
+ */
+@Internal
 public final class ClientPort implements AutoCloseable {
     private static final int MOST_CLIENTS = 256;
     /**

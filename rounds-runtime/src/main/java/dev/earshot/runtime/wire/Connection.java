@@ -5,6 +5,7 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.tls.Tls;
+import dev.earshot.specs.api.Internal;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -23,7 +24,10 @@ import javax.net.ssl.SSLException;
 /**
  * A connection between a client and a member. One thread reads. Any thread sends and never waits: what does not fit
  * into the buffer is dropped, and the client asks again.
+ *
+ * @hidden
  */
+@Internal
 public final class Connection implements AutoCloseable {
     /** A peer that is silent for this long counts as gone; clients ask for the status much more often. */
     public static final Duration SILENCE = Duration.ofSeconds(5);

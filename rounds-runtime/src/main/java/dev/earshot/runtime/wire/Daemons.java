@@ -1,8 +1,14 @@
 package dev.earshot.runtime.wire;
 
+import dev.earshot.specs.api.Internal;
 import java.util.concurrent.ThreadFactory;
 
-/** Threads that keep no JVM alive. */
+/**
+ * Threads that keep no JVM alive.
+ *
+ * @hidden
+ */
+@Internal
 public final class Daemons {
     private Daemons() {}
 

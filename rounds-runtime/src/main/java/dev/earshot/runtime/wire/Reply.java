@@ -1,11 +1,15 @@
 package dev.earshot.runtime.wire;
 
+import dev.earshot.specs.api.Internal;
+
 /**
  * What a member answers to a proposal.
  *
  * @param number the round of an output, or the process from which a result was learned; otherwise 0
  * @param value the result, or the text of a failure; otherwise null
+ * @hidden
  */
+@Internal
 public record Reply(int group, long instance, Kind kind, int number, Object value) {
     /** The outcome of the instance at the member. */
     public enum Kind {

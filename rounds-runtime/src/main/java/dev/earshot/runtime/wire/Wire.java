@@ -7,6 +7,7 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.BatchCodec;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
@@ -20,7 +21,10 @@ import java.util.function.Consumer;
  * The binary form of everything sent between machines. Declared types determine the format; the bytes name no class.
  * The reading methods throw {@link MalformedException} and nothing else. One thread at a time writes messages of
  * rounds; all else is thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public final class Wire {
     /** The first byte of every frame and greeting; it changes when what follows does. */
     public static final int VERSION = 1;

@@ -2,6 +2,7 @@ package dev.earshot.verifier.counterexample;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
@@ -20,7 +21,10 @@ import java.util.Optional;
  * Says which part of a claim is false where a run breaks it: the claim as it was read is evaluated in the states that
  * the real code reached. It only explains a violation that the code has shown. If the logic and the code disagree, it
  * reports nothing.
+ *
+ * @hidden
  */
+@Internal
 public final class Culprits {
     private final TransitionSystem read;
 

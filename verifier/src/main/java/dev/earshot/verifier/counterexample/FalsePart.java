@@ -1,5 +1,6 @@
 package dev.earshot.verifier.counterexample;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.transition.CodePlace;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -11,7 +12,9 @@ import java.util.Map;
  * @param text the part, as it was read
  * @param where its source line, as precisely as the class file allows
  * @param bindings of which processes and values it is false, by the name of the variable in the text, outermost first
+ * @hidden
  */
+@Internal
 public record FalsePart(String text, CodePlace where, Map<String, String> bindings) {
     /** Copies the map. */
     public FalsePart {

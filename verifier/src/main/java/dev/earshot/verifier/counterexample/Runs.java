@@ -3,6 +3,7 @@ package dev.earshot.verifier.counterexample;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.formula.Function;
@@ -34,7 +35,10 @@ import java.util.stream.Collectors;
 /**
  * Runs from the initial states, as sequents whose counterexamples are runs that break a claim after some rounds. In
  * these runs every operation is defined, as it is in those that do not end by an exception.
+ *
+ * @hidden
  */
+@Internal
 public final class Runs {
     private final TransitionSystem system;
     private final Premises premises;

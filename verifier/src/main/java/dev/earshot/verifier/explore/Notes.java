@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore;
 
 import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
@@ -12,7 +13,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** What a reader should know of a search besides its counts. */
+/**
+ * What a reader should know of a search besides its counts.
+ *
+ * @hidden
+ */
+@Internal
 public final class Notes {
     private Notes() {}
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.formula;
 
+import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +17,9 @@ import java.util.stream.Stream;
  * @param process the variable that the other two speak of
  * @param holds whether the process is one of them
  * @param value its value
+ * @hidden
  */
+@Internal
 public record Holders(Var process, Term holds, Term value) {
     /** Whether q is one of them. */
     public Term holds(Term q) {

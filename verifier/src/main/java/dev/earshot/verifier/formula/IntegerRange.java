@@ -1,5 +1,6 @@
 package dev.earshot.verifier.formula;
 
+import dev.earshot.specs.api.Internal;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
@@ -8,7 +9,10 @@ import java.util.Map;
 /**
  * Integers from a lowest to a highest one; an end that is null is open. The range computed for a term contains all its
  * values.
+ *
+ * @hidden
  */
+@Internal
 public record IntegerRange(BigInteger low, BigInteger high) {
     /** All integers. */
     public static final IntegerRange ALL = new IntegerRange(null, null);

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.formula;
 
+import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,7 +16,10 @@ import java.util.function.UnaryOperator;
  *
  * <p>Bound variables whose names clash are numbered. Large parts that occur more than once are printed once, after
  * {@code let}, so the text grows with the number of different parts.
+ *
+ * @hidden
  */
+@Internal
 public final class Printer {
     private static final int IFF = 0;
     private static final int IMPLIES = 1;

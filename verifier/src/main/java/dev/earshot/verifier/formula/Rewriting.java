@@ -1,5 +1,6 @@
 package dev.earshot.verifier.formula;
 
+import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,7 +14,12 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Memoised traversals: each shared part of a term is visited once. */
+/**
+ * Memoised traversals: each shared part of a term is visited once.
+ *
+ * @hidden
+ */
+@Internal
 public final class Rewriting {
     private Rewriting() {}
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.formula;
 
+import dev.earshot.specs.api.Internal;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,7 +13,10 @@ import java.util.Set;
  * flattened, constants folded, integer comparisons written without common factors or negative summands
  * ({@code 2 * n < 3 * k}), and equalities of records taken apart. All factories throw
  * {@link IllegalArgumentException} when sorts do not fit, saying which.
+ *
+ * @hidden
  */
+@Internal
 public final class Terms {
     private Terms() {}
 

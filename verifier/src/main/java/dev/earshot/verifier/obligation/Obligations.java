@@ -1,5 +1,6 @@
 package dev.earshot.verifier.obligation;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -40,7 +41,10 @@ import java.util.stream.IntStream;
  *
  * <p>The invariants are proved together, so that a claim is established only if the obligations of all invariants are
  * valid, its own are, and the assumptions are satisfiable.
+ *
+ * @hidden
  */
+@Internal
 public final class Obligations {
     /** The name of the claim that no operation fails. */
     public static final String DEFINEDNESS = "every operation is defined";

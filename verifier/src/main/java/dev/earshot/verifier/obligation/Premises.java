@@ -1,5 +1,6 @@
 package dev.earshot.verifier.obligation;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
@@ -16,7 +17,12 @@ import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The hypotheses for proofs about an algorithm, by the round that they are about. */
+/**
+ * The hypotheses for proofs about an algorithm, by the round that they are about.
+ *
+ * @hidden
+ */
+@Internal
 public final class Premises {
     private final TransitionSystem system;
 

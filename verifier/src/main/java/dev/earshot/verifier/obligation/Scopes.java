@@ -1,6 +1,7 @@
 package dev.earshot.verifier.obligation;
 
 import dev.earshot.specs.Parameter;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sequent;
@@ -24,7 +25,10 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Builds the scope of each verdict: what the hypotheses of its sequents take from the specification, and what reading
  * the code as logic takes for granted.
+ *
+ * @hidden
  */
+@Internal
 @NullMarked
 public final class Scopes {
     /** Strings are read like the values of a type variable, and are known to be ordered. */

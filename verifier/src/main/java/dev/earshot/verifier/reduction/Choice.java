@@ -1,5 +1,6 @@
 package dev.earshot.verifier.reduction;
 
+import dev.earshot.specs.api.Internal;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -10,7 +11,9 @@ import java.util.function.Supplier;
  * @param goal the goal, for people
  * @param alternatives most promising first; at least one
  * @param isFirstLikely whether the first is right so often that nothing is gained by testing it on small groups
+ * @hidden
  */
+@Internal
 public record Choice(List<String> path, String goal, List<Alternative> alternatives, boolean isFirstLikely)
         implements Task {
     /** The choice between these. */

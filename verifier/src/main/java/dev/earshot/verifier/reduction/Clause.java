@@ -1,5 +1,6 @@
 package dev.earshot.verifier.reduction;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
@@ -13,7 +14,9 @@ import java.util.List;
  * @param matrix without binders
  * @param patterns alternatives; an instance is made when all terms of one alternative match; none if there are no
  *     variables
+ * @hidden
  */
+@Internal
 public record Clause(String origin, List<Var> variables, Term matrix, List<List<Term>> patterns) {
     /** The clause of these parts. */
     public Clause {

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.reduction;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -19,7 +20,10 @@ import java.util.List;
 /**
  * Turns a leaf into clauses that are unsatisfiable together only if the leaf is valid: hypotheses and negated goal
  * without existentials and counts, the axioms of the sets that counts became, and seeds.
+ *
+ * @hidden
  */
+@Internal
 public final class Clauses {
     /** A clause over more variables than this is broken up where possible. */
     private static final int ARITY = 3;

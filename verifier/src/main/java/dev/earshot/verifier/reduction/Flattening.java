@@ -1,5 +1,6 @@
 package dev.earshot.verifier.reduction;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -31,7 +32,10 @@ import java.util.function.BiFunction;
  * one function for each part ({@code decision} becomes {@code decision.present} and {@code decision.value}); an
  * enumeration becomes the integers from 0, with the range as a hypothesis; {@code a / d} becomes a function defined by
  * hypotheses. The result is valid if and only if the original is, whatever {@code get} of an absent option is.
+ *
+ * @hidden
  */
+@Internal
 public final class Flattening {
     private final Map<Function, Parts> functions = new LinkedHashMap<>();
     private final Map<Term, Function> quotients = new LinkedHashMap<>();

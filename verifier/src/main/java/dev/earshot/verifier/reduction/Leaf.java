@@ -1,5 +1,6 @@
 package dev.earshot.verifier.reduction;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import java.util.List;
@@ -9,7 +10,9 @@ import java.util.List;
  *
  * @param path which part of the goal in which cases, with which witnesses, from the outside in
  * @param sequent over plain sorts, hypotheses and goal in negation normal form
+ * @hidden
  */
+@Internal
 public record Leaf(List<String> path, Sequent sequent) implements Task {
     /** The leaf of these parts. */
     public Leaf {

@@ -10,6 +10,7 @@ import static dev.earshot.verifier.formula.Terms.implies;
 import static dev.earshot.verifier.formula.Terms.integer;
 import static dev.earshot.verifier.formula.Terms.le;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -25,7 +26,10 @@ import java.util.List;
  *
  * <p>Every axiom is guarded by the condition under which the operation is defined. Without the guard, "no value is more
  * frequent" is false of an empty mailbox: all values are equally frequent there and none is the smallest.
+ *
+ * @hidden
  */
+@Internal
 public final class MailboxAxioms {
     private MailboxAxioms() {}
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.reduction;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -27,7 +28,10 @@ import java.util.Optional;
  * constants. In a disjunction one part is kept and the others are assumed false. An existential over values is tried
  * with witnesses. Hypotheses: existentials become fresh constants, disjunctions with a quantifier become cases. If
  * every leaf of a choice's alternative is valid, so is the sequent.
+ *
+ * @hidden
  */
+@Internal
 public final class Splitting {
     /** How many disjunctions in a row are split into cases. */
     private static final int DEPTH = 3;

@@ -1,4 +1,11 @@
 package dev.earshot.verifier.reduction;
 
-/** Something to be proved: a leaf, or any of several alternatives. */
+import dev.earshot.specs.api.Internal;
+
+/**
+ * Something to be proved: a leaf, or any of several alternatives.
+ *
+ * @hidden
+ */
+@Internal
 public sealed interface Task permits Leaf, Choice {}

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.reduction;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
@@ -19,7 +20,10 @@ import java.util.Map;
  * <p>Every moment has its own copy of the state, and every round its own heard-of sets, choices and mailbox results.
  * The initial state is moment 0; round i leads from moment i to moment i + 1. A choice whose name ends in {@code '} is
  * that of the moment after the round.
+ *
+ * @hidden
  */
+@Internal
 public final class Unrolling {
     /**
      * One round of a run.

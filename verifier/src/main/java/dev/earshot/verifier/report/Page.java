@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
 import java.util.Locale;
@@ -7,7 +8,10 @@ import java.util.Locale;
 /**
  * A page for a browser, made of paragraphs, tables and executed runs, in the style of the verification report. Like
  * that one it needs no network, and escapes what it is given. Only a page with a {@link #graph} has a script.
+ *
+ * @hidden
  */
+@Internal
 public final class Page {
     private final String title;
     private final Markup body = new Markup();

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
@@ -27,7 +28,10 @@ import java.util.TreeSet;
  * <p>The name of a file is a hash of the question: the algorithm, its parameters, what was asked, the class files of
  * Earshot, and the versions of the solver and the virtual machine. Its first line has the {@link ReportInputs} of the
  * verification, and the report counts only while these are unchanged.
+ *
+ * @hidden
  */
+@Internal
 public final class ReportStore {
     private static final String FORMAT = "earshot-report/2";
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.api.Internal;
 import java.util.List;
 
 /**
@@ -10,7 +11,9 @@ import java.util.List;
  * @param edges by state, the numbers of those that follow it
  * @param broken the numbers of the states of a run that breaks a claim; empty for none
  * @param renamed whether processes may have other names in the next state
+ * @hidden
  */
+@Internal
 public record StateSpace(
         List<String> fields, List<State> states, List<List<Integer>> edges, List<Integer> broken, boolean renamed) {
     /**

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.api.Internal;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -13,7 +14,9 @@ import java.util.Optional;
  *
  * @param className the class that the tests are of
  * @param properties what was asked, by name
+ * @hidden
  */
+@Internal
 public record TestSuite(String className, Duration time, Map<String, String> properties, List<Case> cases) {
     /** Whether a test that does not pass has shown something wrong, or has shown nothing. */
     public enum Kind {

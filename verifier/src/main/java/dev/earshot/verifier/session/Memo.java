@@ -1,5 +1,6 @@
 package dev.earshot.verifier.session;
 
+import dev.earshot.specs.api.Internal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
@@ -8,7 +9,10 @@ import java.util.function.Function;
 /**
  * Computes each answer once. The first caller does the work; concurrent callers with the same question wait for that
  * answer only.
+ *
+ * @hidden
  */
+@Internal
 public final class Memo<K, V> {
     private final Map<K, FutureTask<V>> known = new ConcurrentHashMap<>();
     private final Function<K, V> work;

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.session;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
@@ -18,7 +19,10 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Chooses among invariants that were guessed from the constructors of records. The choice is not trusted: those that
  * are added have obligations like any other invariant.
+ *
+ * @hidden
  */
+@Internal
 @NullMarked
 public final class RecordInvariants {
     private final TransitionSystem system;

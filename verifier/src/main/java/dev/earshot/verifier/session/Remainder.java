@@ -1,5 +1,6 @@
 package dev.earshot.verifier.session;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover.Patience;
@@ -15,7 +16,10 @@ import java.util.stream.Collectors;
 /**
  * Finds the claims that can be proved without the failing invariants. It drops further invariants until the remaining
  * ones are inductive. No run breaks a claim that is proved from these, so no counterexample search is needed for it.
+ *
+ * @hidden
  */
+@Internal
 public final class Remainder {
     private final Session session;
     private final Workers workers;

@@ -1,2 +1,5 @@
 /** Decides clauses and finite instances with Z3; the only package that sees it. */
+@Api
 package dev.earshot.verifier.smt;
+
+import dev.earshot.specs.api.Api;

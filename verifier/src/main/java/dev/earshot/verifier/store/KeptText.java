@@ -1,5 +1,6 @@
 package dev.earshot.verifier.store;
 
+import dev.earshot.specs.api.Internal;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +12,12 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** A text in a file of a cache. If its content or name has changed since it was stored, it counts as missing. */
+/**
+ * A text in a file of a cache. If its content or name has changed since it was stored, it counts as missing.
+ *
+ * @hidden
+ */
+@Internal
 public final class KeptText {
     private static final String SUM = "sum ";
 

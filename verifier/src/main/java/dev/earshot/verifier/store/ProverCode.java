@@ -1,6 +1,7 @@
 package dev.earshot.verifier.store;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.smt.Prover;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +22,12 @@ import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A set of class files that includes all code that decides proofs and validation. */
+/**
+ * A set of class files that includes all code that decides proofs and validation.
+ *
+ * @hidden
+ */
+@Internal
 public final class ProverCode {
     /**
      * All of the verifier and of what algorithms are made of: a list of the packages that matter would miss the next

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.store;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.ClassPathLoader;
 import dev.earshot.specs.loading.ConstantPool;
@@ -28,7 +29,10 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>The files are those that the protocol's loader was asked for, found or not. Only a {@link ClassPathLoader} records
  * these, and only for its own classes, so all that the class files name is added, transitively.
+ *
+ * @hidden
  */
+@Internal
 @NullMarked
 public final class ReportInputs {
     private ReportInputs() {}

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Internal;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
@@ -7,7 +8,10 @@ import java.util.function.Supplier;
 /**
  * Runs recursions over terms on a large stack, since code with hundreds of consecutive branches yields equally deep
  * terms.
+ *
+ * @hidden
  */
+@Internal
 public final class DeepStack {
     private static final long BYTES = 512L << 20;
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
@@ -24,7 +25,10 @@ import java.util.function.UnaryOperator;
  * the form <em>where {@code decided}, {@code decision} is set</em> are found by propositional reasoning. They simplify
  * all formulas about the start of a round, and are added to the system. They must be proved like any invariant, so the
  * way they were found is not trusted.
+ *
+ * @hidden
  */
+@Internal
 public final class Presence {
     private static final int TRIES = 400;
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Literal;
@@ -11,7 +12,10 @@ import dev.earshot.verifier.formula.Terms;
 
 /**
  * Propositional reasoning: comparisons, quantified formulas and applied functions are atoms of which nothing is known.
+ *
+ * @hidden
  */
+@Internal
 public final class Tautology {
     private int budget;
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
@@ -11,7 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The symbols that every transition system shares. */
+/**
+ * The symbols that every transition system shares.
+ *
+ * @hidden
+ */
+@Internal
 public final class Vocabulary {
     /** {@code ho(p, q)}: p hears of q in the round at hand. */
     public static final Function HEARD = Function.of("ho", List.of(Sort.PID, Sort.PID), Sort.BOOL, Role.HEARD);

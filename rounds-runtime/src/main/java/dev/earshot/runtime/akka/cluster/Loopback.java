@@ -1,5 +1,6 @@
 package dev.earshot.runtime.akka.cluster;
 
+import dev.earshot.specs.api.Internal;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -9,7 +10,12 @@ import java.util.NoSuchElementException;
 import java.util.PrimitiveIterator;
 import java.util.SplittableRandom;
 
-/** Files of groups whose members are all on this machine. */
+/**
+ * Files of groups whose members are all on this machine.
+ *
+ * @hidden
+ */
+@Internal
 public final class Loopback {
     /**
      * Below the ports that systems give to outgoing connections, so that none takes that of a member while it is down.

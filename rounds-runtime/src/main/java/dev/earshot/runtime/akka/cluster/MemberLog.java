@@ -1,10 +1,16 @@
 package dev.earshot.runtime.akka.cluster;
 
+import dev.earshot.specs.api.Internal;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log of members. It goes where Akka's does: to SLF4J. */
+/**
+ * The log of members. It goes where Akka's does: to SLF4J.
+ *
+ * @hidden
+ */
+@Internal
 public final class MemberLog {
     private static final Logger LOG = LoggerFactory.getLogger("dev.earshot.runtime.node");
 

@@ -1,10 +1,16 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.api.Internal;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 
-/** Gives a class in an algorithm's package the same access as the claims nested in the algorithm. */
+/**
+ * Gives a class in an algorithm's package the same access as the claims nested in the algorithm.
+ *
+ * @hidden
+ */
+@Internal
 public final class Access {
     private Access() {}
 

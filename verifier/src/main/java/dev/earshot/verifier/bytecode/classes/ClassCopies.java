@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.api.Internal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,10 @@ import org.objectweb.asm.tree.ClassNode;
 /**
  * Loads all classes anew but those of the JDK and of the model: a package is one only within one loader. Whoever reads
  * the class file of a copy gets the one that runs.
+ *
+ * @hidden
  */
+@Internal
 public final class ClassCopies extends ClassLoader {
     private final Map<String, byte[]> files;
 

@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.slots.Slots;
 import dev.earshot.verifier.resolution.Resolution;
 import dev.earshot.verifier.resolution.Unresolved;
@@ -22,7 +23,12 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Class files of loaded classes, each parsed once, and the methods in them that calls run. */
+/**
+ * Class files of loaded classes, each parsed once, and the methods in them that calls run.
+ *
+ * @hidden
+ */
+@Internal
 public final class ClassFiles {
     /** A method with the class that declares it. */
     public record Code(Class<?> owner, ClassNode file, MethodNode method) {

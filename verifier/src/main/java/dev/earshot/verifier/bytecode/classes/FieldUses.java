@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.api.Internal;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -14,7 +15,12 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Finds a line for a field, whose declaration has none in a class file. */
+/**
+ * Finds a line for a field, whose declaration has none in a class file.
+ *
+ * @hidden
+ */
+@Internal
 @NullMarked
 public final class FieldUses {
     private FieldUses() {}

@@ -1,9 +1,15 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 
-/** The comparisons of ints. */
+/**
+ * The comparisons of ints.
+ *
+ * @hidden
+ */
+@Internal
 public enum IntComparison {
     EQ,
     NE,

@@ -1,10 +1,16 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.api.Internal;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** The lines of the instructions of a method. */
+/**
+ * The lines of the instructions of a method.
+ *
+ * @hidden
+ */
+@Internal
 public final class Lines {
     private final ClassFiles.Code code;
     private final AbstractInsnNode[] instructions;

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.transition.CodePlace;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,7 +10,12 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Collects refusals, once per location and message, even if several calls reach them. */
+/**
+ * Collects refusals, once per location and message, even if several calls reach them.
+ *
+ * @hidden
+ */
+@Internal
 public final class Refusals {
     private record Key(CodePlace where, String message) {}
 

@@ -1,11 +1,17 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.transition.CodePlace;
 import java.util.ArrayList;
 import java.util.List;
 import org.objectweb.asm.Opcodes;
 
-/** A line of code that is being read, and the calls that led there. */
+/**
+ * A line of code that is being read, and the calls that led there.
+ *
+ * @hidden
+ */
+@Internal
 public record Site(Site caller, ClassFiles.Code code, int line) {
     public CodePlace place() {
         return code.at(line);

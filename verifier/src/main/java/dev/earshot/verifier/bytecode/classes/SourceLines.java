@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.classes;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.transition.CodePlace;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -13,7 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds source lines: in the given roots, beside the class file, and where Maven and Gradle keep sources. */
+/**
+ * Finds source lines: in the given roots, beside the class file, and where Maven and Gradle keep sources.
+ *
+ * @hidden
+ */
+@Internal
 public final class SourceLines {
     private static final List<String> CUSTOMARY = List.of(
             "../../src/main/java", "../../src/test/java", "../../../../src/main/java", "../../../../src/test/java");

@@ -2,10 +2,16 @@ package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.api.Internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What to write instead of the parts of the JDK that cannot be read. */
+/**
+ * What to write instead of the parts of the JDK that cannot be read.
+ *
+ * @hidden
+ */
+@Internal
 public final class Suggestions {
     private static final Map<String, String> BY_PREFIX = new LinkedHashMap<>();
 

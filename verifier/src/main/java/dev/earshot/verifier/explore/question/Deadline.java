@@ -1,9 +1,15 @@
 package dev.earshot.verifier.explore.question;
 
+import dev.earshot.specs.api.Internal;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The deadline of one exploration, counted from its start and shared by all its searches. */
+/**
+ * The deadline of one exploration, counted from its start and shared by all its searches.
+ *
+ * @hidden
+ */
+@Internal
 public final class Deadline {
     /** The search for a shortest run takes whole rounds, and may have so many times the steps. */
     private static final long SHORTEST = 25;

@@ -5,6 +5,7 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
@@ -16,7 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What is explored: the algorithm, its inputs, and the claims and assumptions that count. */
+/**
+ * What is explored: the algorithm, its inputs, and the claims and assumptions that count.
+ *
+ * @hidden
+ */
+@Internal
 public record Setup<P extends RoundProcess<?, ?>>(
         Protocol<P> protocol,
         ExplorationOptions options,

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.formula.structure;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -22,7 +23,10 @@ import java.util.Set;
  *
  * <p>Conjunction, disjunction and {@code ite} evaluate no more than they need. Everything the provers say about finite
  * structures is tested against this class.
+ *
+ * @hidden
  */
+@Internal
 public final class Evaluator {
     /** A term up to this size is evaluated again, which is quicker than remembering its value. */
     private static final int SMALL = 40;

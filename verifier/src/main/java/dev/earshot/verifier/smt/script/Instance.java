@@ -1,5 +1,6 @@
 package dev.earshot.verifier.smt.script;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.reduction.Clause;
 import java.util.List;
@@ -8,7 +9,9 @@ import java.util.List;
  * A clause with a value for each of its variables. It follows from the clause, whatever the values are.
  *
  * @param values ground terms, in the order and of the sorts of the variables
+ * @hidden
  */
+@Internal
 public record Instance(Clause clause, List<Term> values) {
     /** @throws IllegalArgumentException if the values do not fit the variables */
     public Instance {

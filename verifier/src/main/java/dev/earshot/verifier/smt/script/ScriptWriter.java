@@ -1,5 +1,6 @@
 package dev.earshot.verifier.smt.script;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.reduction.Clause;
 import java.util.Collection;
@@ -13,7 +14,10 @@ import java.util.stream.Collectors;
  *
  * <p>A clause with variables is defined as a function, and an instance applies that function to its values. So the
  * solver that reads the script does the substitution, and no choice of values can assert what does not follow.
+ *
+ * @hidden
  */
+@Internal
 public final class ScriptWriter {
     private final Signature signature = new Signature();
     private final StringBuilder assertions = new StringBuilder();
