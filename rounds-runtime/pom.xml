@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.earshot</groupId>
     <artifactId>earshot</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>earshot-rounds-runtime</artifactId>
   <name>Earshot rounds-runtime</name>
