@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.earshot</groupId>
   <artifactId>earshot</artifactId>
@@ -7,12 +7,23 @@
   <packaging>pom</packaging>
   <name>Earshot</name>
   <description>Distributed algorithms in the Heard-Of model: declared once in Java, run, simulated, explored and proved.</description>
+  <url>https://earshot.dev</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>The Earshot authors</name>
+      <url>https://earshot.dev</url>
+    </developer>
+  </developers>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:https://earshot.dev/earshot.git</connection>
+    <url>https://earshot.dev/earshot.git</url>
+  </scm>
 
   <modules>
     <module>specs</module>
@@ -27,7 +38,7 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-26T00:00:00Z</project.build.outputTimestamp>
     <agrona.version>1.17.1</agrona.version>
     <akka.version>2.8.5</akka.version>
     <archunit.version>1.5.0</archunit.version>
@@ -53,7 +64,9 @@
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- for modules whose tests compute for minutes: the optimising compiler, for the hottest code only and with little inlining -->
     <test.compiler.long>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OmitStackTraceInFastThrow</test.compiler.long>
-    <test.groups.excluded>heavy</test.groups.excluded>
+    <!-- the phase in which a module's artifacts go to target/repository; none for what is not published -->
+    <publish.phase>package</publish.phase>
+    <test.groups.excluded>heavy,catalogue</test.groups.excluded>
     <golden.update>false</golden.update>
   </properties>
 
@@ -119,6 +132,7 @@
   <build>
     <pluginManagement>
       <plugins>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
@@ -146,6 +160,7 @@
             <!-- most tests are short and have one thread: the optimising compiler would take a core and give little back -->
             <forkCount>2</forkCount>
             <argLine>${test.compiler} -XX:+UseSerialGC ${test.jvm.args}</argLine>
+            <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.groups.excluded}</excludedGroups>
             <systemPropertyVariables>
@@ -195,6 +210,43 @@
                   </excludes>
                 </bannedDependencies>
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+        <version>3.3.1</version>
+        <executions>
+          <execution>
+            <goals><goal>jar-no-fork</goal></goals>
+            <phase>${publish.phase}</phase>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- A Maven repository of Earshot's own artifacts, for the archive and for "earshot new". The deploy plugin would refuse to work offline. -->
+            <id>repository</id>
+            <goals><goal>run</goal></goals>
+            <phase>${publish.phase}</phase>
+            <configuration>
+              <target>
+                <condition property="root" value="${project.basedir}" else="${project.basedir}/.."><equals arg1="${project.packaging}" arg2="pom"/></condition>
+                <property name="artifact" value="${root}/target/repository/dev/earshot/${project.artifactId}"/>
+                <property name="published" value="${project.artifactId}-${project.version}"/>
+                <delete dir="${artifact}" quiet="true"/>
+                <copy file="${project.basedir}/pom.xml" tofile="${artifact}/${project.version}/${published}.pom" quiet="true"/>
+                <copy todir="${artifact}/${project.version}" quiet="true">
+                  <fileset dir="${project.build.directory}" includes="${project.build.finalName}.jar ${project.build.finalName}-sources.jar ${project.build.finalName}-javadoc.jar"/>
+                  <globmapper from="${project.build.finalName}*" to="${published}*"/>
+                </copy>
+                <checksum algorithm="SHA-1" fileext=".sha1"><fileset dir="${artifact}"/></checksum>
+              </target>
             </configuration>
           </execution>
         </executions>

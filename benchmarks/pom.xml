@@ -11,6 +11,7 @@
   <description>What a round and a decision cost, beside the floors that Akka, bare machines and a general simulator set.</description>
 
   <properties>
+    <publish.phase>none</publish.phase>
     <module.name>dev.earshot.benchmarks</module.name>
   </properties>
 
