@@ -128,7 +128,12 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** Skips this many runs of the same seed and executes the following ones; {@link Sample#then} joins such parts. */
     public Sample sampleFrom(int first) {
-        return sample(first, done -> true, run -> {});
+        return sampleFrom(first, done -> true);
+    }
+
+    /** The same, with the callback of {@link #sample(IntPredicate)}, which does not count the skipped runs. */
+    public Sample sampleFrom(int first, IntPredicate progress) {
+        return sample(first, progress, run -> {});
     }
 
     private List<Object> domain() {

@@ -33,7 +33,8 @@ public final class ExperimentRunner {
     private static final int CHECKED = 16;
 
     private final Experiment experiment;
-    private final ResultFolder results;
+    private final RunStore results;
+    private final Share share;
     private final Simulator simulator;
     /** How many runs each setting is to have at present. */
     private final int[] wanted;
@@ -44,7 +45,16 @@ public final class ExperimentRunner {
     private final WarmUp warmUp = new WarmUp();
     private int total;
 
-    private ExperimentRunner(Experiment experiment, ResultFolder results, Simulator simulator) {
+    /** Which of the runs a runner makes. With a stopping rule, it has all of a setting or none. */
+    @FunctionalInterface
+    interface Share {
+        Share ALL = (setting, repetition) -> true;
+
+        boolean has(Setting setting, int repetition);
+    }
+
+    ExperimentRunner(Experiment experiment, RunStore results, Share share, Simulator simulator) {
+        this.share = share;
         this.simulator = simulator;
         this.experiment = experiment;
         this.results = results;
@@ -82,7 +92,7 @@ public final class ExperimentRunner {
     public static List<Run> run(Experiment experiment, Path folder, int threads, Progress progress, Simulator simulator)
             throws InterruptedException {
         try (ResultFolder results = new ResultFolder(experiment, folder)) {
-            ExperimentRunner sweep = new ExperimentRunner(experiment, results, simulator);
+            ExperimentRunner sweep = new ExperimentRunner(experiment, results, Share.ALL, simulator);
             sweep.checkKept();
             sweep.all(threads, progress);
             results.seal();
@@ -90,7 +100,7 @@ public final class ExperimentRunner {
         }
     }
 
-    private List<Run> runs() {
+    List<Run> runs() {
         List<Run> runs = new ArrayList<>();
         for (Setting setting : experiment.settings()) {
             runs.addAll(results.of(setting.index(), wanted[setting.index()]));
@@ -120,10 +130,15 @@ public final class ExperimentRunner {
         }
     }
 
+    /** Whether the store has every run that the experiment needs; none is made. */
+    boolean isComplete() {
+        return experiment.settings().stream().allMatch(setting -> more(setting).isEmpty());
+    }
+
     /** A run that is to be made. */
     private record Task(Setting setting, int repetition) {}
 
-    private void all(int threads, Progress progress) throws InterruptedException {
+    void all(int threads, Progress progress) throws InterruptedException {
         if (experiment.settings().stream()
                 .anyMatch(setting -> setting.parameters().real())) {
             inTurn(progress);
@@ -208,11 +223,14 @@ public final class ExperimentRunner {
             }
             List<Task> missing = new ArrayList<>();
             for (int repetition = wanted[index]; repetition < next; repetition++) {
+                if (!share.has(setting, repetition)) {
+                    continue;
+                }
+                total++;
                 if (!results.has(index, repetition)) {
                     missing.add(new Task(setting, repetition));
                 }
             }
-            total += next - wanted[index];
             done[index] = next - missing.size();
             wanted[index] = next;
             if (!missing.isEmpty()) {
@@ -227,6 +245,9 @@ public final class ExperimentRunner {
         Optional<StoppingRule> until = experiment.until();
         if (until.isEmpty()) {
             return experiment.repetitions();
+        }
+        if (!share.has(setting, 0)) {
+            return 0;
         }
         if (have >= FIRST_LOOK) {
             double[] latencies = results.of(setting.index(), have).stream()

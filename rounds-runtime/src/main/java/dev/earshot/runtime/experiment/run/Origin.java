@@ -10,22 +10,37 @@ public final class Origin {
     /** What stands before the name of each code or file. */
     static final String CONTENT_OF = "content of ";
 
+    /** Hashed on first use, and once. */
+    private static final class Code {
+        static final String HASH = CodeIdentity.ofEarshot(ExperimentRunner.class);
+    }
+
     private Origin() {}
+
+    /** The hash of Earshot's code that makes the runs of experiments. */
+    static String earshot() {
+        return Code.HASH;
+    }
 
     /**
      * A text that two experiments share if runs of one are runs of the other; how many runs there are does not matter.
      */
     static String of(Experiment experiment) {
+        return of(experiment, machine());
+    }
+
+    /** The same, where real-time runs were measured on another {@linkplain #machine machine}. */
+    static String of(Experiment experiment, Map<String, String> machine) {
         StringBuilder text =
                 new StringBuilder("experiment: " + experiment.name() + "\nseed: " + experiment.seed() + "\n");
         experiment.axes().forEach((key, values) -> line(text, key.word(), values));
         if (experiment.settings().stream()
                 .anyMatch(setting -> setting.parameters().real())) {
             // what is measured in real time is measured of this machine
-            machine().forEach((name, value) -> line(text, name, value));
+            machine.forEach((name, value) -> line(text, name, value));
         }
         // Earshot first, as what users wrote uses it, and would be said to have changed
-        line(text, CONTENT_OF + "Earshot", CodeIdentity.ofEarshot(ExperimentRunner.class));
+        line(text, CONTENT_OF + "Earshot", earshot());
         experiment.origins().forEach((name, hash) -> line(text, CONTENT_OF + name, hash));
         return text.toString();
     }

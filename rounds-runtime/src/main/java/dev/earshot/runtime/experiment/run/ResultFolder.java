@@ -23,7 +23,7 @@ import java.util.zip.CRC32;
  * line that is torn because the process or the machine died is not read again. At the end they are sorted into
  * {@code runs.csv}.
  */
-final class ResultFolder implements AutoCloseable {
+final class ResultFolder implements RunStore, AutoCloseable {
     private static final String LOG = "runs.log";
     private static final String IDENTITY = "experiment.txt";
     private static final long SYNC_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -49,11 +49,16 @@ final class ResultFolder implements AutoCloseable {
      * @throws BadExperimentException if it has the runs of another experiment, or of other code
      */
     ResultFolder(Experiment experiment, Path folder) {
+        this(experiment, folder, Origin.of(experiment));
+    }
+
+    /** The same, for runs with this {@linkplain Origin#of origin}. */
+    ResultFolder(Experiment experiment, Path folder, String identity) {
         this.experiment = experiment;
         this.folder = folder;
         try {
             Files.createDirectories(folder);
-            claim();
+            claim(identity);
             read(folder.resolve(Rows.FILE), false);
             read(folder.resolve(LOG), true);
             log = FileChannel.open(
@@ -68,9 +73,8 @@ final class ResultFolder implements AutoCloseable {
         }
     }
 
-    private void claim() throws IOException {
+    private void claim(String identity) throws IOException {
         Path file = folder.resolve(IDENTITY);
-        String identity = Origin.of(experiment);
         if (!Files.exists(file)) {
             if (Files.exists(folder.resolve(Rows.FILE))) {
                 throw new BadExperimentException(List.of(folder + " has runs.csv without " + IDENTITY
@@ -125,18 +129,18 @@ final class ResultFolder implements AutoCloseable {
         return Long.toHexString(crc.getValue());
     }
 
-    /** Whether this run is there. */
-    synchronized boolean has(int setting, int repetition) {
+    @Override
+    public synchronized boolean has(int setting, int repetition) {
         return runs.containsKey(new Place(setting, repetition));
     }
 
-    /** How many runs are there. */
-    synchronized int count() {
+    @Override
+    public synchronized int count() {
         return runs.size();
     }
 
-    /** Keeps a run. */
-    synchronized void add(Run run) {
+    @Override
+    public synchronized void add(Run run) {
         runs.put(new Place(run.setting(), run.repetition()), run);
         String row = row(run);
         try {
@@ -161,8 +165,8 @@ final class ResultFolder implements AutoCloseable {
         }
     }
 
-    /** The runs of a setting with repetitions below this number, in their order. */
-    synchronized List<Run> of(int setting, int repetitions) {
+    @Override
+    public synchronized List<Run> of(int setting, int repetitions) {
         return List.copyOf(runs.subMap(new Place(setting, 0), new Place(setting, repetitions))
                 .values());
     }
