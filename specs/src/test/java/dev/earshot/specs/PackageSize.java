@@ -17,14 +17,16 @@ public final class PackageSize extends ArchCondition<JavaClass> {
         this.most = most;
     }
 
-    /** At most so many files, {@code package-info} not counted. */
+    /** At most so many files. Not counted: {@code package-info}, and deprecated types, which cannot be moved. */
     public static PackageSize atMost(int files) {
         return new PackageSize(files);
     }
 
     @Override
     public void check(JavaClass type, ConditionEvents events) {
-        if (type.isTopLevelClass() && !type.getSimpleName().equals("package-info")) {
+        if (type.isTopLevelClass()
+                && !type.getSimpleName().equals("package-info")
+                && !type.isAnnotatedWith(Deprecated.class)) {
             files.merge(type.getPackageName(), 1, Integer::sum);
         }
     }

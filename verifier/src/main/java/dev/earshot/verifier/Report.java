@@ -40,6 +40,16 @@ public record Report(
         Map<String, String> environment,
         Optional<SecondOpinion> secondOpinion,
         Duration time) {
+    /**
+     * How many random cases were compared with the running code.
+     *
+     * @deprecated use {@code validation().random()}
+     */
+    @Deprecated(since = "0.2.0")
+    public int validationCases() {
+        return validation.random();
+    }
+
     /** One round: the simple name of its class, and the line where its {@code update} begins. */
     public record RoundReport(String name, Place where) {}
 

@@ -134,6 +134,16 @@ public sealed interface Verdict {
             this(why, held, leaf, "");
         }
 
+        /**
+         * The largest n such that the claim holds for all n from 2 up to it; 0 if none is known.
+         *
+         * @deprecated use {@link #held}
+         */
+        @Deprecated(since = "0.2.0")
+        public int heldUpTo() {
+            return held.filter(it -> it.from() <= 2).map(Held::to).orElse(0);
+        }
+
         @Override
         public String strength() {
             return held.filter(it -> it.to() > 1)

@@ -55,6 +55,16 @@ public final class Verifier {
         this(options, progress, reader, store, Optional.empty());
     }
 
+    /**
+     * A verifier with these options that reuses the proofs in the store.
+     *
+     * @deprecated use {@link #Verifier(Options, Progress, Reader, ProofStore)}
+     */
+    @Deprecated(since = "0.2.0")
+    public Verifier(Options options, Progress progress, Reader reader, dev.earshot.verifier.ProofStore store) {
+        this(options, progress, reader, store.current());
+    }
+
     /** A verifier that proves everything anew and asks a second solver about every proof. */
     public Verifier(Options options, Progress progress, Reader reader, SecondSolver second) {
         this(options, progress, reader, ProofStore.none(), Optional.of(second));

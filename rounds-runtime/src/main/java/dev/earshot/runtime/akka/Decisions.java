@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param <O> the results
  */
-public final class Decisions<O> {
+public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValues.AsSet<O> {
     private final long instance;
     private final Results results;
     private final Optional<RunRecord> record;
@@ -65,8 +65,9 @@ public final class Decisions<O> {
      * content and string form, not by the {@code equals} of an author's class.
      */
     @SuppressWarnings("unchecked")
-    public List<O> values() {
-        List<O> values = new ArrayList<>(1);
+    @Override
+    public DecidedValues<O> values() {
+        DecidedValues<O> values = new DecidedValues<>();
         for (int p = 0; p < results.n(); p++) {
             Object own = results.ownValue(p);
             if (own != null && !holds(values, own)) {

@@ -102,4 +102,26 @@ public final class Conformance {
         }
         return Optional.empty();
     }
+
+    /**
+     * The first difference between the run and its replay.
+     *
+     * @deprecated use {@link #difference(Protocol, RunRecord)}
+     */
+    @Deprecated(since = "0.2.0")
+    public static <P extends RoundProcess<?, ?>> Optional<String> difference(
+            Protocol<P> protocol, dev.earshot.runtime.core.RunRecord record) {
+        return difference(protocol, (RunRecord) record);
+    }
+
+    /**
+     * Demands that there is no difference.
+     *
+     * @deprecated use {@link #check(Protocol, RunRecord, String)}
+     */
+    @Deprecated(since = "0.2.0")
+    public static <P extends RoundProcess<?, ?>> void check(
+            Protocol<P> protocol, dev.earshot.runtime.core.RunRecord record, String run) {
+        check(protocol, (RunRecord) record, run);
+    }
 }

@@ -24,18 +24,20 @@ import java.util.TreeMap;
  * @param processes what p0, p1, … did
  * @param altered by round, the altered messages that were used
  */
+@SuppressWarnings("deprecation")
 public record RunRecord(
         String protocol,
         Map<String, Integer> parameters,
         List<Object> inputs,
         List<RecordedCoins.Toss> coins,
         List<OfProcess> processes,
-        Map<Integer, List<HeardOfSets.Altered>> altered) {
+        Map<Integer, List<HeardOfSets.Altered>> altered)
+        implements dev.earshot.runtime.core.RunRecord {
     /** A closed round. */
-    public record Closed(PidSet heardOf, Cause cause) {}
+    public record Closed(PidSet heardOf, Cause cause) implements dev.earshot.runtime.core.RunRecord.Closed {}
 
     /** A result and the round after which it was first seen. */
-    public record Result(int round, Object value) {}
+    public record Result(int round, Object value) implements dev.earshot.runtime.core.RunRecord.Result {}
 
     /**
      * What one process did.
@@ -49,7 +51,8 @@ public record RunRecord(
             List<List<Object>> states,
             Optional<Result> output,
             Optional<PidSet> failedOn,
-            Optional<End> end) {
+            Optional<End> end)
+            implements dev.earshot.runtime.core.RunRecord.OfProcess {
         /** Copies the lists. */
         public OfProcess {
             rounds = List.copyOf(rounds);
@@ -86,11 +89,13 @@ public record RunRecord(
     }
 
     /** The number of processes. */
+    @Override
     public int n() {
         return processes.size();
     }
 
     /** The number of rounds of the process that did most, one in which its code threw included. */
+    @Override
     public int rounds() {
         return processes.stream()
                 .mapToInt(p -> p.rounds().size() + (p.failedOn().isPresent() ? 1 : 0))
@@ -99,6 +104,7 @@ public record RunRecord(
     }
 
     /** How many rounds, of all processes together, were closed for this reason. */
+    @Override
     public long closings(Cause cause) {
         return processes.stream()
                 .flatMap(p -> p.rounds().stream())
@@ -114,6 +120,7 @@ public record RunRecord(
      * hears it, just as in the run. Its states match the run up to its last round; later ones are not part of the run.
      * Where the code of a round threw, it throws in lock-step.
      */
+    @Override
     public Schedule toSchedule() {
         List<HeardOfSets> sets = new ArrayList<>();
         for (int r = 0; r < rounds(); r++) {

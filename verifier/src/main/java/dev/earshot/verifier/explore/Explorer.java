@@ -325,4 +325,61 @@ public final class Explorer {
     private static ClaimResult undecided(GoodPhases<?> phases) {
         return new ClaimResult(phases.name(), phases.where(), ClaimResult.Outcome.UNDECIDED, OptionalInt.empty());
     }
+
+    /**
+     * Explores all runs.
+     *
+     * @deprecated use {@link #explore(Protocol, ExplorationOptions)}
+     */
+    @Deprecated(since = "0.2.0")
+    public static dev.earshot.verifier.explore.Exploration explore(Protocol<?> protocol, Options options) {
+        return Forwarding.of(explore(protocol, options.current()));
+    }
+
+    /**
+     * Whether each assumption is needed.
+     *
+     * @deprecated use {@link #need(Protocol, ExplorationOptions)}
+     */
+    @Deprecated(since = "0.2.0")
+    public static List<Need> need(Protocol<?> protocol, Options options) {
+        return need(protocol, options.current()).stream()
+                .map(it -> new Need(it.assumption(), it.where(), Forwarding.of(it.without())))
+                .toList();
+    }
+
+    /**
+     * Checks the invariants from every state.
+     *
+     * @deprecated use {@link #induct(Protocol, ExplorationOptions)}
+     */
+    @Deprecated(since = "0.2.0")
+    public static dev.earshot.verifier.explore.Induction induct(Protocol<?> protocol, Options options) {
+        return Forwarding.of(induct(protocol, options.current()));
+    }
+
+    /**
+     * Looks for a fair run that never reaches the goal.
+     *
+     * @deprecated use {@link #cycle(Protocol, ExplorationOptions, String, Fairness)}
+     */
+    @Deprecated(since = "0.2.0")
+    public static <P extends RoundProcess<?, ?>> dev.earshot.verifier.explore.FairCycle cycle(
+            Protocol<P> protocol,
+            Options options,
+            String termination,
+            dev.earshot.verifier.explore.Fairness<P> fairness) {
+        return Forwarding.of(cycle(protocol, options.current(), termination, fairness.current()));
+    }
+
+    /**
+     * The reachable states, unless there are more than {@code most}.
+     *
+     * @deprecated use {@link #graph(Protocol, ExplorationOptions, int)}
+     */
+    @Deprecated(since = "0.2.0")
+    public static Optional<dev.earshot.verifier.explore.StateGraph> graph(
+            Protocol<?> protocol, Options options, int most) {
+        return graph(protocol, options.current(), most).map(Forwarding::of);
+    }
 }

@@ -181,6 +181,16 @@ public final class Reports {
         return Explanation.of(report, claim, replays);
     }
 
+    /**
+     * The text report of one claim, without a command that replays its run.
+     *
+     * @deprecated use {@link #explain(Report, ClaimReport, Replays)}
+     */
+    @Deprecated(since = "0.2.0")
+    public static String explain(Report report, ClaimReport claim) {
+        return explain(report, claim, Replays.none());
+    }
+
     /** Why an obligation of a claim is not met, as text of several lines; an empty string if it is. */
     public static String explain(Report report, ClaimReport claim, ObligationReport obligation, Replays replays) {
         return Explanation.of(report, claim, obligation, replays);
