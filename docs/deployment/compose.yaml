@@ -1,4 +1,5 @@
-# Three members and a client; ../deployment.md says how to start them. Each container sees only its own key.
+# Three members and a client, as described in docs/deployment.md. Each container mounts only its own key.
+# EARSHOT_LIB is the folder that holds earshot-cli.jar.
 x-earshot: &earshot
   image: eclipse-temurin:17-jre
   working_dir: /group
@@ -10,7 +11,7 @@ services:
     command: [node, compose.conf, p0]
     restart: on-failure
     volumes:
-      - ../../cli/target:/earshot:ro
+      - ${EARSHOT_LIB:-~/.local/lib/earshot}:/earshot:ro
       - ./compose.conf:/group/compose.conf:ro
       - ./compose-tls/authority.crt:/group/compose-tls/authority.crt:ro
       - ./compose-tls/p0:/group/compose-tls/p0:ro
@@ -20,7 +21,7 @@ services:
     command: [node, compose.conf, p1]
     restart: on-failure
     volumes:
-      - ../../cli/target:/earshot:ro
+      - ${EARSHOT_LIB:-~/.local/lib/earshot}:/earshot:ro
       - ./compose.conf:/group/compose.conf:ro
       - ./compose-tls/authority.crt:/group/compose-tls/authority.crt:ro
       - ./compose-tls/p1:/group/compose-tls/p1:ro
@@ -30,7 +31,7 @@ services:
     command: [node, compose.conf, p2]
     restart: on-failure
     volumes:
-      - ../../cli/target:/earshot:ro
+      - ${EARSHOT_LIB:-~/.local/lib/earshot}:/earshot:ro
       - ./compose.conf:/group/compose.conf:ro
       - ./compose-tls/authority.crt:/group/compose-tls/authority.crt:ro
       - ./compose-tls/p2:/group/compose-tls/p2:ro
@@ -40,7 +41,7 @@ services:
     command: [status, compose.conf]
     profiles: [client]
     volumes:
-      - ../../cli/target:/earshot:ro
+      - ${EARSHOT_LIB:-~/.local/lib/earshot}:/earshot:ro
       - ./compose.conf:/group/compose.conf:ro
       - ./compose-tls/authority.crt:/group/compose-tls/authority.crt:ro
       - ./compose-tls/client:/group/compose-tls/client:ro

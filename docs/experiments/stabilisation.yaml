@@ -1,4 +1,4 @@
-# Before 300 ms half of the messages are lost and the others late; from then on each takes exactly 5 ms.
+# Before 300 ms, 70 % of the messages are lost and the rest are slow; from then on each takes exactly 5 ms.
 experiment: stabilisation
 question: How long after stabilisation does it take to decide?
 protocol: [LastVoting, OneThirdRule]

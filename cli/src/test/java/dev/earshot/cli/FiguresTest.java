@@ -78,14 +78,14 @@ class FiguresTest {
                 case "FloodMin" -> {
                     double broken = cell.get("broken").asDouble()
                             / cell.get("instances").asDouble();
-                    check(table, row, "FloodMin kept", percent(cell.get("kept_fraction")));
-                    check(table, row, "FloodMin had a false claim", number("%.0f", 100 * broken));
+                    check(table, row, "FloodMin: assumption held", percent(cell.get("kept_fraction")));
+                    check(table, row, "FloodMin: claim violated", number("%.0f", 100 * broken));
                 }
                 case "UniformVoting" -> {
-                    check(table, row, "UniformVoting kept", percent(cell.get("kept_fraction")));
-                    check(table, row, "saw a uniform round", percent(cell.get("good_fraction")));
+                    check(table, row, "UniformVoting: assumption held", percent(cell.get("kept_fraction")));
+                    check(table, row, "UniformVoting: uniform round", percent(cell.get("good_fraction")));
                 }
-                default -> check(table, row, "LastVoting saw", percent(cell.get("good_fraction")));
+                default -> check(table, row, "LastVoting: good phase", percent(cell.get("good_fraction")));
             }
         }
         assertThat(faults).isEmpty();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The table of docs/limits.md, and what commands say past a limit. */
+/** The tables of docs/limits.md, and what commands say past a limit. */
 class LimitsTest {
     /** A figure, and in a comment the constant that it states. */
     private static final Pattern FIGURE =
@@ -46,12 +46,11 @@ class LimitsTest {
     @Test
     void every_figure_in_the_table_is_that_of_its_constant() throws Exception {
         List<String> rows = Files.readAllLines(Repository.root().resolve("docs/limits.md")).stream()
-                .dropWhile(line -> !line.startsWith("|---"))
-                .skip(1)
-                .takeWhile(line -> !line.isEmpty())
+                .takeWhile(line -> !line.equals("## Memory and the JVM"))
+                .filter(line -> line.startsWith("| ") && !line.startsWith("| input | limit |"))
                 .toList();
 
-        assertThat(rows).hasSizeGreaterThan(20);
+        assertThat(rows).hasSizeGreaterThan(35);
         for (String row : rows) {
             Matcher figure = FIGURE.matcher(row.split("\\|", -1)[2]);
             assertThat(figure.replaceAll("")).as("figures without a constant").doesNotContainPattern("[0-9]");

@@ -17,74 +17,67 @@ public enum Metric {
     /** In how many of them every process that is up has a result. */
     DECIDED("decided", "instances in which every process that is up had a result before the limit"),
     /** The median of latencies. */
-    LATENCY("latency_ns", "median over the instances of the run of the latency; undecided ones count as inf"),
+    LATENCY("latency_ns", "median latency of the run's instances; an undecided instance counts as inf"),
     /** A high quantile of latencies. */
-    LATENCY_P99("latency_p99_ns", "quantile 0.99 of the same, of runs with 100 instances or more"),
+    LATENCY_P99("latency_p99_ns", "0.99 quantile of those latencies, if the run has at least 100 instances"),
     /** The median of the times until the first result. */
-    FIRST("first_ns", "median over the instances of the time until the first process had a result"),
+    FIRST("first_ns", "median time until the first process had a result"),
     /** After the network has changed. */
-    AFTER_CHANGE(
-            "after_change_ns", "median of the time from change-at to the decision, of instances open at change-at"),
+    AFTER_CHANGE("after_change_ns", "median time from change-at to the decision, over the instances open at change-at"),
     /** Rounds. */
-    ROUNDS("rounds", "median over decided instances of the rounds executed by the process that decided last"),
+    ROUNDS("rounds", "median number of rounds of the last process to decide, over decided instances"),
     /** Phases. */
     PHASES("phases", "the same in phases"),
     /** Cost. */
-    MESSAGES("messages", "messages sent, lost ones and notices included, per decided instance"),
+    MESSAGES("messages", "messages sent per decided instance, including lost messages and control messages"),
     /** Throughput. */
     THROUGHPUT(
             "throughput_per_s",
-            "decided instances per second, up to the last decision or, if some are undecided, the limit"),
+            "decided instances per second, up to the last decision, or up to the limit if some are undecided"),
     /** Closed early. */
-    ENOUGH("closed_enough", "rounds closed because the algorithm had heard enough"),
+    ENOUGH("closed_enough", "rounds closed by the closing rule"),
     /** Closed late. */
     TIMEOUT("closed_timeout", "rounds closed by their timeout"),
     /** Closed to catch up. */
     CATCH_UP("closed_catch_up", "rounds closed to catch up"),
     /** Messages that were too late. */
-    LATE("late", "messages that came after their round was closed"),
+    LATE("late", "messages that arrived after their round had closed"),
     /** Messages that were too soon. */
-    EARLY("early", "messages that came before their round began and were kept for it"),
+    EARLY("early", "messages that arrived before their round and were buffered"),
     /** How many were heard of. */
     HEARD("heard_mean", "mean size of the heard-of sets"),
     /** How many were heard of by all. */
-    KERNEL("kernel_mean", "mean size of the kernels of rounds: of those whom all heard of"),
+    KERNEL("kernel_mean", "mean size of a round's kernel, the processes heard by all"),
     /** How many instances were checked. */
-    WATCHED("watched", "instances of which some round was looked at in lock-step"),
+    WATCHED("watched", "instances with at least one monitored round"),
     /** How many of these satisfied the assumptions of the safety claims. */
-    KEPT(
-            "kept",
-            "watched instances that kept every assumption of the algorithm in all rounds, so that its safety claims are proved of them"),
+    KEPT("kept", "monitored instances that satisfied all assumptions in every round, so that safety proofs apply"),
     /** How many instances had a good phase. */
-    GOOD(
-            "good",
-            "watched instances in which a good phase of the first termination claim was seen to its end, so that its goal is proved"),
+    GOOD("good", "monitored instances that completed a good phase of the first termination claim"),
     /** How long until there was one. */
     UNTIL_GOOD(
             "until_good_rounds",
-            "median over the watched instances of the rounds before that good phase; one without it counts as inf"),
+            "median number of rounds before that good phase; a monitored instance without one counts as inf"),
     /** In how many rounds predicates were checked. */
-    ROUNDS_SEEN("rounds_seen", "rounds, of all instances, in which predicates were evaluated"),
+    ROUNDS_SEEN("rounds_seen", "rounds in which predicates were evaluated, summed over instances"),
     /** Held. */
     NON_EMPTY_KERNEL("held_non_empty_kernel", "rounds in which some process was heard by all"),
     /** Held. */
-    NO_SPLIT("held_no_split", "rounds in which any two processes heard of a common one"),
+    NO_SPLIT("held_no_split", "rounds in which any two heard-of sets intersect"),
     /** Held. */
-    MAJORITY("held_majority", "rounds in which all heard of a majority"),
+    MAJORITY("held_majority", "rounds in which every process heard a majority"),
     /** Held. */
-    TWO_THIRDS("held_more_than_2_3", "rounds in which all heard of more than 2n/3"),
+    TWO_THIRDS("held_more_than_2_3", "rounds in which every process heard more than 2n/3"),
     /** Held. */
-    UNIFORM("held_uniform", "rounds in which all heard of the same processes"),
+    UNIFORM("held_uniform", "rounds in which all heard-of sets are equal"),
     /** Held. */
-    COMPLETE("held_complete", "rounds in which all heard of all"),
+    COMPLETE("held_complete", "rounds in which every process heard all"),
     /** Held. */
-    COORDINATOR(
-            "held_coordinator_heard_by_majority",
-            "rounds in which a majority heard of the process whose turn the phase is"),
+    COORDINATOR("held_coordinator_heard_by_majority", "rounds in which a majority heard the rotating coordinator"),
     /** Claims. */
-    BROKEN("broken", "instances in which a claim of the algorithm was false"),
+    BROKEN("broken", "instances that violated a claim"),
     /** Not warm. */
-    COLD("cold", "1 if it was the first run of its setting on Akka in its JVM, as the warm-up did not come to it");
+    COLD("cold", "1 if the warm-up on Akka missed this setting and this is its first run in the JVM");
 
     /** The metrics that count the rounds in which a predicate held, and the names of these. */
     public static final Map<Metric, String> PREDICATES = predicates();
