@@ -12,18 +12,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The tables of docs/experiments.md say what is measured. A figure does not depend on what else is in the grid, so those that take
- * little time are measured in every build, and all of them in the heavy one.
+ * The tables of docs/experiments.md say what is measured. A figure does not depend on what else is in the grid, so every build
+ * measures a part of each table, and the heavy one all of them.
  */
 class FiguresTest {
     @TempDir
     Path folder;
 
+    /** One entry for each figure that was compared: what is wrong with it, or an empty text. */
     private final List<String> faults = new ArrayList<>();
 
     @Test
-    void latencies_under_timeouts_that_are_long_enough_are_those_of_the_page() {
-        timeouts("--set", "timeout=10ms,20ms,50ms,100ms,200ms");
+    void the_latency_at_the_best_timeout_is_that_of_the_page() {
+        timeouts("--set", "timeout=20ms", "--set", "loss=0.2", "--set", "crash=p0");
     }
 
     @Test
@@ -42,26 +43,33 @@ class FiguresTest {
                 check(table, row, spaced(setting(cell, "timeout")), millis(cell));
             }
         }
-        assertThat(faults).isEmpty();
+        assertThat(faults).containsOnly("");
     }
 
     @Test
+    void serial_decisions_a_second_are_those_of_the_page() {
+        progress("--set", "n=3", "--set", "close=enough,all", "--set", "load=sequential", "--set", "x=close");
+    }
+
+    @Test
+    @Tag("heavy")
     void decisions_a_second_by_progress_condition_are_those_of_the_page() {
+        progress("--set", "n=3", "--set", "x=close");
+    }
+
+    private void progress(String... options) {
         Figures table = new Figures("progress");
-        for (JsonNode cell : Figures.cells(folder, "progress", "--set", "n=3,4")) {
-            if (!setting(cell, "n").equals("3")) {
-                continue;
-            }
+        for (JsonNode cell : Figures.cells(folder, "progress", options)) {
             String column = setting(cell, "load").equals("sequential") ? "serial" : "window of 20";
             double rate = cell.at("/throughput_per_s/estimate").asDouble();
             check(table, "ours, `" + setting(cell, "close") + "`", column, number("%,.0f", rate));
         }
-        assertThat(faults).isEmpty();
+        assertThat(faults).containsOnly("");
     }
 
     @Test
     void how_often_assumptions_hold_in_short_rounds_is_what_the_page_says() {
-        assumptions("--set", "timeout=10ms");
+        assumptions("--set", "timeout=10ms", "--set", "protocol=FloodMin");
     }
 
     @Test
@@ -88,7 +96,7 @@ class FiguresTest {
                 default -> check(table, row, "LastVoting: good phase", percent(cell.get("good_fraction")));
             }
         }
-        assertThat(faults).isEmpty();
+        assertThat(faults).containsOnly("");
     }
 
     @Test
@@ -99,7 +107,7 @@ class FiguresTest {
 
     @Test
     void what_a_timeout_does_that_fits_the_later_delays_is_what_the_page_says() {
-        shift("--set", "timeout=100ms,300ms");
+        shift("--set", "timeout=300ms");
     }
 
     private void shift(String... options) {
@@ -113,14 +121,11 @@ class FiguresTest {
             check(table, row, "decisions/s", number(rate < 1 ? "%.2f" : "%.1f", rate));
             check(table, row, "latency", millis(cell));
         }
-        assertThat(faults).isEmpty();
+        assertThat(faults).containsOnly("");
     }
 
     private void check(Figures table, String row, String column, String measured) {
-        String fault = table.fault(row, column, measured);
-        if (!fault.isEmpty()) {
-            faults.add(fault);
-        }
+        faults.add(table.fault(row, column, measured));
     }
 
     private static String setting(JsonNode cell, String key) {
