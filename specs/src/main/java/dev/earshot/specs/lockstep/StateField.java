@@ -40,6 +40,8 @@ final class StateField {
     }
 
     private static VarHandle handle(Field field) {
+        // a lookup needs its module to read the target's, which plain reflection does not
+        StateField.class.getModule().addReads(field.getDeclaringClass().getModule());
         try {
             return MethodHandles.privateLookupIn(field.getDeclaringClass(), MethodHandles.lookup())
                     .unreflectVarHandle(field);

@@ -18,6 +18,13 @@ import org.junit.jupiter.api.DynamicTest;
 
 /** What was found out about a protocol, with assertions whose messages show the executed runs. */
 public final class Verification {
+    static {
+        // Surefire puts JUnit on the class path even where the verifier is on the module path
+        Verification.class
+                .getModule()
+                .addReads(ClassLoader.getSystemClassLoader().getUnnamedModule());
+    }
+
     private final Report report;
     private final Replays replays;
 

@@ -40,6 +40,8 @@ final class Agreement {
      * {@link Method}, since reflection ignores the return type and would take a bridge method for its target.
      */
     private static MethodHandleInfo own(Class<?> receiver, Method selected) {
+        // on the module path the lookup is refused otherwise, and nothing would be compared
+        Agreement.class.getModule().addReads(receiver.getModule());
         try {
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(receiver, MethodHandles.lookup());
             MethodType type = MethodType.methodType(selected.getReturnType(), selected.getParameterTypes());

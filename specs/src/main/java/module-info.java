@@ -1,0 +1,32 @@
+/**
+ * What an algorithm is and what it claims, with its reference semantics. Start at {@link dev.earshot.specs}.
+ *
+ * <p>A module with algorithms opens their package to this one, which reads and sets their state fields.
+ */
+// the qualified exports name modules that are built later; users need not have JSpecify
+@SuppressWarnings({"module", "exports"})
+open module dev.earshot.specs {
+    requires com.fasterxml.jackson.core;
+    requires java.logging;
+    requires static org.jspecify;
+
+    exports dev.earshot.specs;
+    exports dev.earshot.specs.api;
+    exports dev.earshot.specs.heardof;
+    exports dev.earshot.specs.itf;
+    exports dev.earshot.specs.lockstep;
+    exports dev.earshot.specs.sampling;
+    exports dev.earshot.specs.slots;
+    exports dev.earshot.specs.diagram to
+            dev.earshot.cli;
+    exports dev.earshot.specs.loading to
+            dev.earshot.cli,
+            dev.earshot.runtime,
+            dev.earshot.verifier;
+    exports dev.earshot.specs.parameters to
+            dev.earshot.cli,
+            dev.earshot.verifier;
+    exports dev.earshot.specs.types to
+            dev.earshot.runtime,
+            dev.earshot.verifier;
+}

@@ -1,0 +1,43 @@
+/**
+ * Proves, refutes and explores the claims of algorithms. Start at {@link dev.earshot.verifier.junit} for tests, and at
+ * {@link dev.earshot.verifier} for programs.
+ *
+ * <p>A module with algorithms opens their package to this one and to {@code dev.earshot.specs}.
+ */
+// the command line is built later; users need not have JSpecify or JUnit
+@SuppressWarnings({"module", "exports"})
+open module dev.earshot.verifier {
+    requires transitive dev.earshot.specs;
+    requires com.fasterxml.jackson.databind;
+    requires java.compiler;
+    requires java.management;
+    requires org.objectweb.asm;
+    requires org.objectweb.asm.tree;
+    requires tools.aqua.turnkey.z3;
+    requires static org.jspecify;
+    requires static org.junit.jupiter.api;
+
+    exports dev.earshot.verifier;
+    exports dev.earshot.verifier.bytecode;
+    exports dev.earshot.verifier.bytecode.classes;
+    exports dev.earshot.verifier.counterexample;
+    exports dev.earshot.verifier.explore;
+    exports dev.earshot.verifier.explore.answer;
+    exports dev.earshot.verifier.explore.question;
+    exports dev.earshot.verifier.formula;
+    exports dev.earshot.verifier.formula.structure;
+    exports dev.earshot.verifier.junit;
+    exports dev.earshot.verifier.obligation;
+    exports dev.earshot.verifier.reduction;
+    exports dev.earshot.verifier.report;
+    exports dev.earshot.verifier.scope;
+    exports dev.earshot.verifier.session;
+    exports dev.earshot.verifier.smt;
+    exports dev.earshot.verifier.smt.script;
+    exports dev.earshot.verifier.store;
+    exports dev.earshot.verifier.transition;
+    exports dev.earshot.verifier.inference to
+            dev.earshot.cli;
+    exports dev.earshot.verifier.variation to
+            dev.earshot.cli;
+}
