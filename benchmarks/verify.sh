@@ -1,40 +1,32 @@
 #!/usr/bin/env bash
-# What a verification costs as a whole process: CPU-seconds, user and system, of everything from the launcher to the end, and the
-# solver's effort. Called by benchmarks/run verify [SEEDS].
+# What `earshot verify` costs as a whole process, with an empty cache and then with a full one.
+# Called by benchmarks/run verify [SEEDS [PROTOCOLS]]; both are lists separated by spaces.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 ./earshot list >/dev/null
-TIMEFORMAT='%U %S'
+TIMEFORMAT='time %R %U %S'
+caches=$(mktemp -d)
+trap 'rm -rf "$caches"' EXIT
 
-# prints the line RESULT, then the seconds
+# Prints the RESULT line, then the seconds. A verdict other than success shows in the table.
 timed() {
-  { time ./earshot verify "$@" | tail -n 1; } 2>&1 || true
+  { time ./earshot verify "$@" 2>/dev/null | tail -n 1; } 2>&1 || true
 }
 
-row() { # what is measured, arguments
-  local label=$1 out
-  shift
-  out=$(timed "$@")
-  awk -v label="$label" '
-    /^RESULT/ { for (i = 2; i <= NF; i++) { split($i, kv, "="); figure[kv[1]] = kv[2] } }
-    /^[0-9]/ { cpu = $1 + $2 }
-    END { printf "| %s | %.1f | %.1f M | %d of %d | %d |\n", label, cpu, figure["effort"] / 1e6,
-          figure["proved"] + figure["reached"], figure["claims"], figure["obligations"] }' <<<"$out"
-}
-
-echo '| | CPU-seconds | effort | proved or reached | obligations |'
-echo '|---|--:|--:|--:|--:|'
+echo '| protocol | seed | claims proved or reached | obligations | effort, M units | wall, s | CPU, s | cached: wall, s | cached: CPU, s |'
+echo '|---|--:|--:|--:|--:|--:|--:|--:|--:|'
 for seed in $1; do
-  for protocol in OneThirdRule Ate UniformVoting LastVoting ShortLastVoting BenOr FloodMin TwoPhaseCommit; do
-    row "$protocol, seed $seed" "$protocol" --no-cache --solver-seed "$seed"
+  for protocol in $2; do
+    export XDG_CACHE_HOME=$caches/$protocol-$seed
+    { timed "$protocol" --solver-seed "$seed"; timed "$protocol" --solver-seed "$seed"; } |
+      LC_ALL=C awk -v protocol="$protocol" -v seed="$seed" '
+        /^RESULT/ && !runs { for (i = 2; i <= NF; i++) { split($i, pair, "="); figure[pair[1]] = pair[2] } }
+        /^time/ { gsub(",", "."); runs++; wall[runs] = $2; cpu[runs] = $3 + $4 }
+        END {
+          if (!("claims" in figure)) { print "earshot verify " protocol " printed no RESULT line" >"/dev/stderr"; exit 1 }
+          printf "| %s | %d | %d of %d | %d | %.1f | %.1f | %.1f | %.1f | %.1f |\n",
+            protocol == "--all" ? "the catalogue" : protocol, seed, figure["proved"] + figure["reached"], figure["claims"],
+            figure["obligations"], figure["effort"] / 1e6, wall[1], cpu[1], wall[2], cpu[2]
+        }'
   done
-  row "all, seed $seed" --all --no-cache --solver-seed "$seed"
 done
-row 'OneThirdRule, 1 case of validation' OneThirdRule --no-cache --cases 1
-row 'LastVoting, 1 case of validation' LastVoting --no-cache --cases 1
-XDG_CACHE_HOME=$(mktemp -d)
-export XDG_CACHE_HOME
-./earshot verify OneThirdRule LastVoting >/dev/null
-row 'OneThirdRule, proofs kept' OneThirdRule
-row 'LastVoting, proofs kept' LastVoting
-rm -rf "$XDG_CACHE_HOME"
