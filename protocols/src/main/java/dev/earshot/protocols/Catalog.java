@@ -61,7 +61,7 @@ public final class Catalog {
             entry(CoordUniformVoting.class, "UniformVoting in three rounds: a coordinator proposes what to vote for"),
             entry(
                     SimplifiedCoordUniformVoting.class,
-                    "CoordUniformVoting in two rounds: who hears the coordinator votes for its value at once"),
+                    "CoordUniformVoting in two rounds: a process votes for the coordinator's value at once"),
             entry(LastVoting.class, "Paxos in four rounds: the last vote that a majority knows is proposed again"),
             entry(ShortLastVoting.class, "Paxos in three rounds: acknowledgements go to all"),
             entry(ChandraToueg.class, "ShortLastVoting whose coordinator waits for a majority, and always proposes"),
@@ -80,7 +80,7 @@ public final class Catalog {
                     n -> n > 2 ? thresholds(n / 2 + 1, 1) : thresholds(n / 2, 0)),
             new Entry(
                     EIGByz.class,
-                    "synchronous Byzantine consensus: majorities in a tree of who said what; not proved",
+                    "synchronous Byzantine consensus: exponential information gathering; not proved",
                     n -> Map.of("f", Math.min(1, n - 1)),
                     Optional.of(
                             "its state is a tree of depth f + 1, and its proof is an induction on that tree; the verifier has neither")),
@@ -94,11 +94,11 @@ public final class Catalog {
                     n -> Map.of("f", (n - 1) / 3)),
             new Entry(
                     PbftViewChange.class,
-                    "PBFT without signatures, one slot: a new view takes up what may have been committed",
+                    "PBFT without signatures, one slot: a new view adopts what may have been committed",
                     n -> Map.of("f", (n - 1) / 3)),
             new Entry(
                     ByzantineSynchroniser.class,
-                    "views kept in step among liars: join a wish of f + 1, enter on 2f + 1",
+                    "Byzantine view synchronisation: join a view on f + 1 wishes, enter it on 2f + 1",
                     n -> Map.of("f", (n - 1) / 3)),
             new Entry(
                     FloodMin.class,
@@ -110,11 +110,11 @@ public final class Catalog {
                     n -> Map.of("f", Math.min(1, n - 1))),
             new Entry(
                     SetAgreement.class,
-                    "at most k values are decided: the smallest heard, once fewer than k are missing",
+                    "k-set agreement: decide the smallest value heard once fewer than k are missing",
                     n -> Map.of("k", Math.min(2, n))),
             new Entry(
                     KSetFloodMin.class,
-                    "at most k values are decided: the smallest heard in f/k + 1 rounds",
+                    "synchronous k-set agreement: the smallest value heard in f/k + 1 rounds",
                     Catalog::twoValues),
             new Entry(
                     EarlyStopping.class,
@@ -129,11 +129,13 @@ public final class Catalog {
                     "decisions contain one another: join all heard, decide when a majority agrees"),
             new Entry(
                     ApproximateAgreement.class,
-                    "values come close: each moves to the middle of those that it hears",
+                    "approximate agreement: move to the midpoint of the values received",
                     n -> Map.of("range", 8)),
-            entry(Renaming.class, "names from 1 to n in the order of the old ones, once all are heard"),
-            entry(EagerReliableBroadcast.class, "reliable broadcast: who holds the message tells it before delivering"),
-            entry(UniformReliableBroadcast.class, "uniform reliable broadcast: delivered once a majority tells it"),
+            entry(Renaming.class, "order-preserving renaming to 1..n, once all are heard"),
+            entry(EagerReliableBroadcast.class, "reliable broadcast: relay the message, then deliver it"),
+            entry(
+                    UniformReliableBroadcast.class,
+                    "uniform reliable broadcast: deliver once a majority has relayed the message"),
             entry(TwoPhaseCommit.class, "atomic commitment by one coordinator; blocks when it is not heard"),
             new Entry(
                     NonBlockingCommit.class,
@@ -141,22 +143,22 @@ public final class Catalog {
                     n -> Map.of("f", Math.min(2, n - 1))),
             new Entry(
                     ThreePhaseCommit.class,
-                    "two-phase commit that no crash blocks: all are prepared before one commits",
+                    "non-blocking atomic commitment: all are prepared before one commits",
                     n -> Map.of("f", Math.min(2, n - 1))),
-            entry(RaftElection.class, "leader election by terms: a vote is kept, and a majority of them elects"),
-            entry(LeaderLease.class, "leases of two phases: a majority promises to grant no other meanwhile"),
-            entry(CentralLock.class, "mutual exclusion by a coordinator, which gives one lock to one after the other"),
-            entry(DijkstraRing.class, "a token in a ring that stabilises itself"),
+            entry(RaftElection.class, "leader election by terms: one vote per term, and a majority elects"),
+            entry(LeaderLease.class, "leader leases: a majority promises to grant no other lease for two phases"),
+            entry(CentralLock.class, "mutual exclusion by a coordinator that grants one lock in turn"),
+            entry(DijkstraRing.class, "a self-stabilising token ring"),
             new Entry(
                     FailureDetector.class,
-                    "heartbeats: who is silent for some rounds is suspected",
+                    "heartbeats: a process that is silent for some rounds is suspected",
                     n -> Map.of("patience", 1)),
             entry(
                     ZabDiscovery.class,
                     "Zab's discovery: a leader establishes an epoch above all that a majority promised"),
             new Entry(
                     MultiLastVoting.class,
-                    "LastVoting for one instance after the other: who has just voted need not collect",
+                    "LastVoting for a sequence of instances: a coordinator that has just voted skips Collect",
                     n -> Map.of("instances", 2)),
             new Entry(
                     DynamicMembership.class,
@@ -168,12 +170,10 @@ public final class Catalog {
                     GameOfLife.class,
                     "the Game of Life on a twisted torus: a process is a cell, and a round a generation",
                     Catalog::board),
-            entry(
-                    GossipCounter.class,
-                    "a counter kept by gossip: each counts for itself, and keeps the most heard of others"),
+            entry(GossipCounter.class, "a grow-only counter (G-Counter), replicated by gossip"),
             entry(
                     GossipRegister.class,
-                    "a register kept by gossip: read once a majority holds the value or a later one"));
+                    "a register replicated by gossip: read once a majority holds the value or a later one"));
 
     private Catalog() {}
 
