@@ -12,43 +12,11 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Protocol;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class CatalogTest {
-    private static final Path TABLE = Path.of("src/test/golden/protocols.md");
-
-    /** Lines of others; the README says where they are from. */
-    private static final Map<String, String> PSYNC = Map.of(
-            "OneThirdRule",
-            "50",
-            "LastVoting",
-            "89",
-            "BenOr",
-            "58",
-            "FloodMin",
-            "22",
-            "SetAgreement",
-            "(39)",
-            "KSetEarlyStopping",
-            "30",
-            "LatticeAgreement",
-            "30",
-            "ApproximateAgreement",
-            "(49)",
-            "TwoPhaseCommit",
-            "53",
-            "EagerReliableBroadcast",
-            "27");
-
-    private static final Map<String, String> DISTALGO = Map.of("Paxos", "(43)", "TwoPhaseCommit", "39");
-
     @Test
     void every_algorithm_of_the_module_is_listed_once() {
         List<String> written = new ClassFileImporter()
@@ -114,75 +82,5 @@ class CatalogTest {
         assertThatThrownBy(() -> floodMin.load(0, Map.of()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("n = 0; there is at least one process");
-    }
-
-    /** The table of algorithms, with the proofs that {@link CatalogProofTest} has recorded. */
-    @Test
-    void the_table_of_protocols_is_up_to_date() throws IOException {
-        String table =
-                "| protocol | what it is | source | rounds per phase | safe | progress under | parameters | proved | effort | lines | PSync | DistAlgo |\n|---|---|---|---|---|---|---|---|---|---|---|---|\n"
-                        + Catalog.entries().stream().map(CatalogTest::row).collect(Collectors.joining());
-        if (Boolean.getBoolean("golden.update")) {
-            Files.createDirectories(TABLE.getParent());
-            Files.writeString(TABLE, table);
-        }
-
-        assertThat(table).isEqualTo(Files.readString(TABLE));
-    }
-
-    private static String row(Entry entry) {
-        String parameters = Protocol.parameterTexts(entry.type()).entrySet().stream()
-                .map(parameter -> "`" + parameter.getKey() + "`: " + parameter.getValue())
-                .collect(Collectors.joining("; "));
-        String safe = switch (entry.synchrony()) {
-            case SAFE_ALWAYS ->
-                entry.assumptions().isEmpty()
-                        ? "always"
-                        : "value faults, any timing: " + String.join(", ", entry.assumptions());
-            case WAITING -> "waiting: " + String.join(", ", entry.assumptions());
-            case SYNCHRONOUS ->
-                (entry.load(4, Map.of()).isAltered() ? "value faults, synchronous: " : "synchronous: ")
-                        + String.join(", ", entry.assumptions());
-        };
-        return String.format(
-                Locale.ROOT,
-                "| [%s](docs/protocols/%s.md) | %s | %s | %d | %s | %s | %s | %s | %s | %s | %s |\n",
-                entry.name(),
-                entry.name(),
-                entry.description(),
-                ProtocolPage.citation(entry),
-                entry.load(4, Map.of()).rounds().size(),
-                safe,
-                progress(entry),
-                parameters,
-                proofs(entry),
-                ProtocolPage.lines(entry),
-                PSYNC.getOrDefault(entry.name(), ""),
-                DISTALGO.getOrDefault(entry.name(), ""));
-    }
-
-    /** The conditions of the good rounds of its first termination claim. */
-    private static String progress(Entry entry) {
-        String conditions = entry.load(4, Map.of()).spec().terminations().get(0).links().stream()
-                .flatMap(link -> link.conditions().stream())
-                .map(condition -> condition.name())
-                .distinct()
-                .collect(Collectors.joining(", "));
-        return conditions.isEmpty() ? "nothing more" : conditions;
-    }
-
-    private static String proofs(Entry entry) {
-        if (entry.unproved().isPresent()) {
-            List<String> explored = Golden.lines("explored/" + entry.name() + ".txt");
-            boolean holds = explored.stream().skip(1).allMatch(line -> line.matches("(HOLDS|REACHED) .*"));
-            return "none; " + (holds ? "holds" : "not refuted") + ", `" + explored.get(0) + "` | ";
-        }
-        return String.format(
-                Locale.ROOT,
-                "%d | %.1f",
-                Golden.lines("proofs/" + entry.name() + ".txt").stream()
-                        .filter(line -> line.startsWith("PROVED"))
-                        .count(),
-                Long.parseLong(Golden.lines("proofs/" + entry.name() + ".units").get(0)) / 1e6);
     }
 }

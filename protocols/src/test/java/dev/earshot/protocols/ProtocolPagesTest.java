@@ -2,12 +2,14 @@ package dev.earshot.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.Spec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,12 +26,43 @@ class ProtocolPagesTest {
     @ParameterizedTest
     @MethodSource("entries")
     void the_page_of_an_algorithm_is_made_from_its_source(Entry entry) throws IOException {
-        assertUpToDate(ProtocolPage.of(entry), entry.name());
+        assertUpToDate(ProtocolPage.of(entry, introduction(entry)), entry.name());
+    }
+
+    @ParameterizedTest
+    @MethodSource("entries")
+    void the_introduction_cites_the_source_that_the_class_cites(Entry entry) throws IOException {
+        assertThat(introduction(entry)).startsWith("# " + entry.name() + "\n");
+        assertThat(ProtocolSource.citation(introduction(entry))).hasValue(new ProtocolSource(entry.type()).citation());
+    }
+
+    @ParameterizedTest
+    @MethodSource("entries")
+    void the_java_on_a_page_states_every_claim(Entry entry) throws IOException {
+        String page = Files.readString(FOLDER.resolve(entry.name() + ".md"));
+        Spec<?> spec = entry.load(4, Map.of()).spec();
+
+        assertThat(page.substring(page.indexOf("\n## Claims\n"), page.indexOf("\n## Verdicts\n")))
+                .contains(spec.claims().stream()
+                        .map(claim -> '"' + claim.name() + '"')
+                        .toList())
+                .contains(spec.terminations().stream()
+                        .map(claim -> '"' + claim.name() + '"')
+                        .toList());
+    }
+
+    /** The part of the page that is not generated. */
+    private static String introduction(Entry entry) throws IOException {
+        Path file = FOLDER.resolve(entry.name() + ".md");
+        assertThat(file)
+                .as("write a title, an introduction and a paragraph \"Source: \" in this file")
+                .exists();
+        return Files.readString(file).split(Pattern.quote(ProtocolPage.GENERATED), 2)[0];
     }
 
     @Test
     void the_index_lists_them_all() throws IOException {
-        assertUpToDate(Map.of("README.md", ProtocolPage.index()), "README");
+        assertUpToDate(Map.of("README.md", ProtocolIndex.page()), "README");
     }
 
     private static void assertUpToDate(Map<String, String> files, String name) throws IOException {
