@@ -8,25 +8,37 @@ import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.validation.Validator;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CatalogReadingTest {
     static List<Entry> entries() {
-        return CatalogProofTest.entries();
+        return CatalogProofs.entries();
     }
 
     @ParameterizedTest
     @MethodSource("entries")
     void what_is_read_of_every_algorithm_is_what_its_code_does(Entry entry) {
+        validate(entry, Validator.CASES / 25);
+    }
+
+    @Tag("catalogue")
+    @ParameterizedTest
+    @MethodSource("entries")
+    void what_is_read_is_what_the_code_does_in_many_cases(Entry entry) {
+        validate(entry, Validator.CASES);
+    }
+
+    private static void validate(Entry entry, int cases) {
         Protocol<?> protocol = entry.load(4, Map.of());
 
         Reading reading = Reader.create().read(protocol);
 
         assertThat(reading.refusals()).isEmpty();
-        Validator.validate(protocol, reading.read().orElseThrow(), 1, Validator.CASES / 8);
-        Validator.validate(protocol, reading.orElseThrow(), 1, Validator.CASES / 2);
+        Validator.validate(protocol, reading.read().orElseThrow(), 1, cases / 8);
+        Validator.validate(protocol, reading.orElseThrow(), 1, cases / 2);
     }
 
     @Test

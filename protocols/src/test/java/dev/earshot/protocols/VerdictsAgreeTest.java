@@ -14,23 +14,24 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What is proved for every n is true of every run among few processes, and what is reached by a run is reached. The proofs are the
- * recorded ones, which {@link CatalogProofTest} finds anew; refuted claims are compared in {@link Refutations}.
+ * recorded ones, which {@link CatalogProofs} finds anew; refuted claims are compared in {@link Refutations}.
  */
 class VerdictsAgreeTest {
     private static final Pattern VERDICT =
             Pattern.compile("(PROVED for all n|REACHED)(?: with: .*?)?  ([a-z]+) \"([^\"]+)\".*");
 
     static List<Entry> entries() {
-        return CatalogProofTest.entries();
+        return CatalogProofs.entries();
     }
 
     @ParameterizedTest
-    @MethodSource("entries")
+    @MethodSource("dev.earshot.protocols.CatalogProofs#central")
     void every_claim_that_is_proved_holds_among_few_and_every_other_is_reached(Entry entry) {
         Map<String, String> proved = proved(entry);
         Set<String> missing = new LinkedHashSet<>(proved.keySet());
@@ -59,6 +60,13 @@ class VerdictsAgreeTest {
         assertThat(missing).as("neither seen to hold nor reached").isEmpty();
     }
 
+    @Tag("catalogue")
+    @ParameterizedTest
+    @MethodSource("entries")
+    void the_verdicts_agree_for_every_algorithm(Entry entry) {
+        every_claim_that_is_proved_holds_among_few_and_every_other_is_reached(entry);
+    }
+
     /** By claim, whether it was proved or reached. The prover makes some claims of its own, and proves that assumptions are possible. */
     private static Map<String, String> proved(Entry entry) {
         Map<String, String> proved = new HashMap<>();
@@ -72,7 +80,7 @@ class VerdictsAgreeTest {
                 proved.put(verdict.group(3), verdict.group(1));
             }
         }
-        // has no line where every operation is always defined; that what has one is proved, CatalogProofTest sees
+        // has no line where every operation is always defined; that what has one is proved, CatalogProofs sees
         proved.put(Violation.DEFINEDNESS, "PROVED for all n");
         assertThat(stated).as("claims without a recorded proof").isEmpty();
         return proved;
