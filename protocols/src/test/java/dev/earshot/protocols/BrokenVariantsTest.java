@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -180,30 +181,49 @@ class BrokenVariantsTest {
                     "Math.addExact(counts.get(q),"),
             new Variant("GossipCounter", 2, "the copies converge", "in.max(", "in.min("));
 
+    @Tag("catalogue")
     @Test
     void a_run_breaks_each_variant() throws Exception {
-        StringBuilder runs = new StringBuilder();
-        try (URLClassLoader loader = compiled(VARIANTS)) {
-            for (int i = 0; i < VARIANTS.size(); i++) {
-                Variant variant = VARIANTS.get(i);
-                runs.append("%s with `%s` for `%s` breaks \"%s\"\n"
-                                .formatted(variant.algorithm(), variant.wrong(), variant.right(), variant.claim()))
-                        .append(run(variant, loader.loadClass("variant" + i + "." + variant.algorithm())))
-                        .append('\n');
-            }
-        }
-        Golden.assertSame("variants.txt", runs.toString());
+        String runs = String.join("", runs(VARIANTS));
+
+        Golden.assertSame("variants.txt", runs);
         assertThat(runs).doesNotContain("no run");
     }
 
+    @Test
+    void a_run_breaks_each_variant_of_some_small_algorithms() throws Exception {
+        if (Golden.isUpdated()) {
+            a_run_breaks_each_variant();
+            return;
+        }
+        Set<String> small = Set.of("LatticeAgreement", "FailureDetector", "GossipCounter");
+
+        List<String> runs = runs(
+                VARIANTS.stream().filter(it -> small.contains(it.algorithm())).toList());
+
+        assertThat(runs).hasSize(9).noneMatch(run -> run.contains("no run"));
+        assertThat(String.join("\n", Golden.lines("variants.txt")) + "\n").contains(runs);
+    }
+
+    private List<String> runs(List<Variant> variants) throws Exception {
+        List<String> runs = new ArrayList<>();
+        try (URLClassLoader loader = compiled(variants)) {
+            for (int i = 0; i < variants.size(); i++) {
+                Variant variant = variants.get(i);
+                runs.add("%s with `%s` for `%s` breaks \"%s\"\n%s\n"
+                        .formatted(
+                                variant.algorithm(),
+                                variant.wrong(),
+                                variant.right(),
+                                variant.claim(),
+                                run(variant, loader.loadClass("variant" + i + "." + variant.algorithm()))));
+            }
+        }
+        return runs;
+    }
+
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "ApproximateAgreement | in.min()                   | decisions differ by 1 at most",
-                "FailureDetector      | in.has(q) ? silence.get(q) | eventual accuracy",
-                "GossipCounter        | in.min(                    | the copies converge"
-            })
+    @CsvSource("GossipCounter, in.min(, the copies converge")
     void verify_shows_the_run_where_it_needs_a_third_input_or_good_rounds(String algorithm, String wrong, String claim)
             throws Exception {
         Variant variant = VARIANTS.stream()
@@ -223,6 +243,18 @@ class BrokenVariantsTest {
             assertThat(run.schedule().start()).isEmpty();
             assertThat(run.schedule().n()).isEqualTo(variant.n());
         }
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ApproximateAgreement | in.min()                   | decisions differ by 1 at most",
+                "FailureDetector      | in.has(q) ? silence.get(q) | eventual accuracy"
+            })
+    void verify_shows_such_runs_of_other_algorithms(String algorithm, String wrong, String claim) throws Exception {
+        verify_shows_the_run_where_it_needs_a_third_input_or_good_rounds(algorithm, wrong, claim);
     }
 
     /** The mistake needs two liars, and so more processes than are explored or searched. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,11 +25,26 @@ class CatalogAkkaReplayTest {
         return Catalog.names().stream().flatMap(name -> Stream.of(2, 3, 5).map(n -> Arguments.of(name, n)));
     }
 
+    static List<String> names() {
+        return Catalog.names();
+    }
+
+    @ParameterizedTest
+    @MethodSource("names")
+    void a_random_run_among_three_has_the_states_of_lock_step(String name) throws InterruptedException {
+        replay(name, 3, 1);
+    }
+
+    @Tag("heavy")
     @ParameterizedTest
     @MethodSource("catalogue")
     void random_runs_have_the_states_of_lock_step(String name, int n) throws InterruptedException {
+        replay(name, n, 4);
+    }
+
+    private static void replay(String name, int n, int seeds) throws InterruptedException {
         Protocol<?> protocol = Catalog.find(name).orElseThrow().load(n, Map.of());
-        for (int seed = 0; seed < 4; seed++) {
+        for (int seed = 0; seed < seeds; seed++) {
             Schedule schedule = random(protocol, n, new Random(31L * n + seed));
 
             Checks.runsOnAkka(protocol, schedule, name + ", n = " + n + ", seed " + seed);

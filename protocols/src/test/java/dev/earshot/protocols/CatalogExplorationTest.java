@@ -94,12 +94,18 @@ class CatalogExplorationTest {
     @CsvSource({
         "OneThirdRule, 7, 2566, EXPLORED n=7 values=2",
         "LastVoting, 3, 278634, EXPLORED n=3 values=2",
-        "LastVoting, 4, 13612144, EXPLORED n=4 values=2",
         "ShortLastVoting, 3, 189714, EXPLORED n=3 values=2",
         "TwoPhaseCommit, 4, 10388, EXPLORED n=4 values=2"
     })
     void every_claim_holds_in_exactly_these_states_among_more(String name, int n, long states, String strength) {
         assertHolds(name, n, states, strength);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"LastVoting, 4, 13612144, EXPLORED n=4 values=2"})
+    void every_claim_of_last_voting_holds_among_four(String name, int n, long states, String strength) {
+        every_claim_holds_in_exactly_these_states_among_more(name, n, states, strength);
     }
 
     @ParameterizedTest
@@ -299,8 +305,13 @@ class CatalogExplorationTest {
                         Set.of(Keeps.ALIVE, Keeps.COORDINATOR, Keeps.ONE_COORDINATOR)));
     }
 
+    static Stream<Arguments> cheapTwins() {
+        Set<String> cheap = Set.of("OneThirdRule", "ShortLastVoting", "BenOr", "FloodMin", "TwoPhaseCommit", "Ute");
+        return twins().filter(it -> cheap.contains((String) it.get()[0]));
+    }
+
     @ParameterizedTest(name = "{0}")
-    @MethodSource("twins")
+    @MethodSource("cheapTwins")
     void the_number_of_states_is_that_of_the_reference(
             String name, int n, ExplorationOptions options, Set<Keeps> keeps) {
         Protocol<?> protocol = Catalog.find(name).orElseThrow().load(n, Map.of());
@@ -313,6 +324,14 @@ class CatalogExplorationTest {
                 .isEqualTo(goesByOrder(name) ? statesOfTwin(protocol, options, inAnyOrder(keeps)) : expected);
         assertThat(plain.summary().tally().states()).isEqualTo(expected);
         assertThat(plain.summary().claims()).isEqualTo(reduced.summary().claims());
+    }
+
+    @Tag("catalogue")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("twins")
+    void the_number_of_states_is_that_of_the_reference_for_every_algorithm(
+            String name, int n, ExplorationOptions options, Set<Keeps> keeps) {
+        the_number_of_states_is_that_of_the_reference(name, n, options, keeps);
     }
 
     /** Whether the code takes the first of several messages; then there are more states with senders in any order. */
@@ -371,7 +390,6 @@ class CatalogExplorationTest {
         "UniformVoting, 2",
         "CoordUniformVoting, 2",
         "SimplifiedCoordUniformVoting, 2",
-        "ChandraToueg, 3",
         "BenOr, 2",
         "FloodMin, 3",
         "FloodSet, 2",
@@ -381,15 +399,20 @@ class CatalogExplorationTest {
         "PbftView, 2",
         "ByzantineSynchroniser, 2",
         "ApproximateAgreement, 2",
-        "EarlyStopping, 3",
         "KSetEarlyStopping, 2",
         "GameOfLife, 3",
-        "NonBlockingCommit, 2",
-        "ThreePhaseCommit, 3"
+        "NonBlockingCommit, 2"
     })
     void every_assumption_is_needed(String name, int n) {
         assertThat(Explorer.need(Catalog.find(name).orElseThrow().load(n, Map.of()), ExplorationOptions.of(n)))
                 .isNotEmpty()
                 .allSatisfy(need -> assertThat(need.answer()).isEqualTo(AssumptionNeed.Answer.NEEDED));
+    }
+
+    @Tag("catalogue")
+    @ParameterizedTest
+    @CsvSource({"ChandraToueg, 3", "EarlyStopping, 3", "ThreePhaseCommit, 3"})
+    void every_assumption_of_the_costlier_algorithms_is_needed(String name, int n) {
+        every_assumption_is_needed(name, n);
     }
 }

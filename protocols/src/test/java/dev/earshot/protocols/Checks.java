@@ -24,21 +24,44 @@ public final class Checks {
      * Random runs of at least 10,000 rounds break no claim, reach what is reachable, and good phases lead to the goal.
      */
     public static <P extends RoundProcess<?, ?>> void noClaimBreaks(Protocol<P> protocol, int n) {
-        Sample sample = Sampler.of(protocol, n)
-                .values(3)
-                .runs(1_200)
-                .rounds(12)
-                .seed(SEED)
-                .sample();
+        Sample sample = sampledWithoutFailure(protocol, n, 1_200);
 
         String run = protocol.name() + ", n = " + n + ", seed " + SEED;
-        assertThat(sample.failure().map(Checks::told)).as(run).isEmpty();
         assertThat(sample.rounds()).as(run).isGreaterThanOrEqualTo(10_000);
         assertThat(sample.unreached()).as(run).isEmpty();
         assertThat(sample.terminations())
                 .as(run)
                 .isNotEmpty()
                 .allSatisfy(good -> assertThat(good.times()).isPositive());
+    }
+
+    /** A twentieth of the runs of {@link #noClaimBreaks}, which are too few to reach every reachable claim. */
+    public static <P extends RoundProcess<?, ?>> void noClaimBreaksInFewRuns(Protocol<P> protocol, int n) {
+        assertThat(sampledWithoutFailure(protocol, n, 60).rounds()).isGreaterThanOrEqualTo(500);
+    }
+
+    private static <P extends RoundProcess<?, ?>> Sample sampledWithoutFailure(Protocol<P> protocol, int n, int runs) {
+        Sample sample = Sampler.of(protocol, n)
+                .values(3)
+                .runs(runs)
+                .rounds(12)
+                .seed(SEED)
+                .sample();
+
+        assertThat(sample.failure().map(Checks::told))
+                .as("%s, n = %d, seed %d", protocol.name(), n, SEED)
+                .isEmpty();
+        return sample;
+    }
+
+    /** The first five of the hundred walks of {@link #invariantsAreInductive}. */
+    public static <P extends RoundProcess<?, ?>> void invariantsAreInductiveInFewWalks(Protocol<P> protocol, int n) {
+        Inductiveness.Findings findings = Inductiveness.check(protocol, n, 3, 5, SEED);
+
+        assertThat(findings.steps())
+                .containsOnlyKeys(
+                        protocol.rounds().stream().map(Class::getSimpleName).toList());
+        assertThat(findings.changed()).isGreaterThan(15);
     }
 
     /**

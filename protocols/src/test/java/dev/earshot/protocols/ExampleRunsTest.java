@@ -11,6 +11,7 @@ import dev.earshot.specs.lockstep.StateFields;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,27 @@ class ExampleRunsTest {
         "GossipCounter, 3"
     })
     void no_claim_breaks_in_random_runs(String name, int n) {
+        Checks.noClaimBreaksInFewRuns(Catalog.find(name).orElseThrow().load(n, Map.of()), n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({
+        "Ute, 5",
+        "PhaseKing, 5",
+        "PbftView, 4",
+        "PbftViewChange, 4",
+        "ByzantineSynchroniser, 4",
+        "FloodSet, 4",
+        "KSetFloodMin, 4",
+        "LatticeAgreement, 3",
+        "ApproximateAgreement, 4",
+        "DijkstraRing, 4",
+        "FailureDetector, 3",
+        "ZabDiscovery, 3",
+        "GossipCounter, 3"
+    })
+    void no_claim_breaks_in_many_random_runs(String name, int n) {
         Checks.noClaimBreaks(Catalog.find(name).orElseThrow().load(n, Map.of()), n);
     }
 

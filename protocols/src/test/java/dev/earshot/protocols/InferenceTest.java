@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Without their authors' invariants, algorithms are proved from inferred ones. */
 class InferenceTest {
     @ParameterizedTest
-    @ValueSource(strings = {"UniformVoting", "TwoPhaseCommit", "FloodMin"})
+    @ValueSource(strings = {"UniformVoting"})
     void enough_invariants_are_found(String name) {
         Protocol<?> protocol = Catalog.find(name).orElseThrow().load(4, Map.of());
         Set<String> ignored = protocol.spec().claims().stream()
@@ -42,8 +42,36 @@ class InferenceTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(strings = {"OneThirdRule", "BenOr", "ShortLastVoting", "LastVoting", "Paxos"})
+    @ValueSource(strings = {"TwoPhaseCommit", "FloodMin"})
+    void enough_invariants_of_other_families_are_found(String name) {
+        enough_invariants_are_found(name);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(strings = {"OneThirdRule", "BenOr"})
     void enough_invariants_are_found_with_more_effort(String name) {
+        enough_invariants_are_found(name);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(strings = {"ShortLastVoting"})
+    void enough_invariants_of_short_last_voting_are_found(String name) {
+        enough_invariants_are_found(name);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(strings = {"LastVoting"})
+    void enough_invariants_of_last_voting_are_found(String name) {
+        enough_invariants_are_found(name);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(strings = {"Paxos"})
+    void enough_invariants_of_paxos_are_found(String name) {
         enough_invariants_are_found(name);
     }
 }

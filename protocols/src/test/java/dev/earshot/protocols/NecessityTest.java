@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,7 +47,7 @@ class NecessityTest {
     }
 
     @ParameterizedTest
-    @MethodSource("entries")
+    @MethodSource("dev.earshot.protocols.CatalogProofs#central")
     void an_invariant_left_out_is_missed(Entry entry) {
         List<String> idle = new ArrayList<>(idle(entry.load(3, Map.of())));
         if (entry.name().startsWith("KSet")) {
@@ -55,6 +56,13 @@ class NecessityTest {
         }
 
         assertThat(idle).isEmpty();
+    }
+
+    @Tag("catalogue")
+    @ParameterizedTest
+    @MethodSource("entries")
+    void an_invariant_left_out_of_any_algorithm_is_missed(Entry entry) {
+        an_invariant_left_out_is_missed(entry);
     }
 
     private static <P extends RoundProcess<?, ?>> List<String> idle(Protocol<P> protocol) {

@@ -17,12 +17,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Whenever rounds close, no algorithm is hurt but the synchronous ones, and of those it is said which round hurt. */
 class RandomClosingTest {
     private static final int SEEDS = 200;
+
+    /** Each rule for closing twice. */
+    private static final int FEW_SEEDS = 12;
+
     private static final List<Closing> CLOSINGS = List.of(
             Closing.ENOUGH, Closing.ALL, Closing.TIMEOUT_ONLY, Closing.COORDINATOR, Closing.first(1), Closing.quorum());
 
@@ -38,14 +43,27 @@ class RandomClosingTest {
     @ParameterizedTest
     @MethodSource("names")
     void closing_rounds_at_random_moments_breaks_only_what_is_said_to_be_broken(String name) {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            int n = 3 + (int) (seed % 3);
-            run(Catalog.find(name).orElseThrow().load(n, Map.of()), n, seed);
+        check(name, FEW_SEEDS);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("names")
+    void the_same_holds_for_many_seeds(String name) {
+        check(name, SEEDS);
+    }
+
+    private void check(String name, int seeds) {
+        Entry entry = Catalog.find(name).orElseThrow();
+        boolean synchronous = entry.synchrony() == Spec.Synchrony.SYNCHRONOUS;
+        List<Protocol<?>> groups = List.of(entry.load(3, Map.of()), entry.load(4, Map.of()), entry.load(5, Map.of()));
+        // few seeds may not be enough to break a synchronous algorithm
+        for (int seed = 0; seed < seeds || synchronous && wrong == 0 && seed < SEEDS; seed++) {
+            run(groups.get(seed % 3), 3 + seed % 3, seed);
         }
 
-        boolean synchronous = Catalog.find(name).orElseThrow().synchrony() == Spec.Synchrony.SYNCHRONOUS;
-        assertThat(closed).isGreaterThan(SEEDS * 5);
-        assertThat(byTimer).isGreaterThan(SEEDS);
+        assertThat(closed).isGreaterThan(seeds * 5);
+        assertThat(byTimer).isGreaterThan(seeds);
         assertThat(broken > 0).as(broken + " runs broke an assumption").isEqualTo(synchronous);
         assertThat(wrong > 0).as(wrong + " runs broke a claim").isEqualTo(synchronous);
     }

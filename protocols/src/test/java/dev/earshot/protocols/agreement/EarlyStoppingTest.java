@@ -17,6 +17,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,12 +55,26 @@ class EarlyStoppingTest {
     @ParameterizedTest
     @CsvSource({"3, 2", "4, 2", "5, 4"})
     void no_claim_breaks_while_at_most_f_crash(int n, int f) {
+        Checks.noClaimBreaksInFewRuns(protocol(f), n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"3, 2", "4, 2", "5, 4"})
+    void no_claim_breaks_while_at_most_f_crash_in_many_runs(int n, int f) {
         Checks.noClaimBreaks(protocol(f), n);
     }
 
     @ParameterizedTest
     @CsvSource({"2, 1", "3, 1", "3, 2", "4, 2"})
     void the_invariants_carry_themselves_on_and_imply_the_rest(int n, int f) {
+        Checks.invariantsAreInductiveInFewWalks(protocol(f), n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"2, 1", "3, 1", "3, 2", "4, 2"})
+    void the_invariants_carry_themselves_on_and_imply_the_rest_in_many_walks(int n, int f) {
         Checks.invariantsAreInductive(protocol(f), n);
     }
 

@@ -40,12 +40,25 @@ class KSetEarlyStoppingTest {
 
     @Test
     void no_claim_breaks_while_at_most_f_crash() {
+        Checks.noClaimBreaksInFewRuns(protocol(4, 2), 5);
+    }
+
+    @Tag("heavy")
+    @Test
+    void no_claim_breaks_while_at_most_f_crash_in_many_runs() {
         Checks.noClaimBreaks(protocol(4, 2), 5);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void the_invariants_carry_themselves_on_and_imply_the_rest(int k) {
+        Checks.invariantsAreInductiveInFewWalks(protocol(2, k), 3);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void the_invariants_carry_themselves_on_and_imply_the_rest_in_many_walks(int k) {
         Checks.invariantsAreInductive(protocol(2, k), 3);
     }
 

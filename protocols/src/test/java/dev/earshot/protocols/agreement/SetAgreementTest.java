@@ -16,6 +16,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,12 +51,26 @@ class SetAgreementTest {
     @ParameterizedTest
     @CsvSource({"2, 2", "3, 2", "4, 2", "4, 3", "5, 3"})
     void no_claim_breaks_whatever_is_heard(int n, int k) {
+        Checks.noClaimBreaksInFewRuns(protocol(k), n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"2, 2", "3, 2", "4, 2", "4, 3", "5, 3"})
+    void no_claim_breaks_whatever_is_heard_in_many_runs(int n, int k) {
         Checks.noClaimBreaks(protocol(k), n);
     }
 
     @ParameterizedTest
     @CsvSource({"1, 1", "2, 1", "3, 2", "4, 2"})
     void the_invariants_carry_themselves_on_and_imply_the_rest(int n, int k) {
+        Checks.invariantsAreInductiveInFewWalks(protocol(k), n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 1", "3, 2", "4, 2"})
+    void the_invariants_carry_themselves_on_and_imply_the_rest_in_many_walks(int n, int k) {
         Checks.invariantsAreInductive(protocol(k), n);
     }
 

@@ -80,13 +80,20 @@ class EIGByzTest {
     }
 
     @ParameterizedTest
-    @CsvSource({EACH_ROUND + ", 5", ALL_ROUNDS + ", 5", ALL_ROUNDS + ", 7"})
+    @CsvSource({EACH_ROUND + ", 5", ALL_ROUNDS + ", 5"})
     void random_runs_break_it_without_either_predicate(String dropped, int n) {
         Protocol<EIGByz> stated = protocol(2);
         Protocol<EIGByz> weaker = stated.withClaims(spec -> spec.include(stated.spec(), name -> !name.equals(dropped)));
 
         assertThat(sampled(weaker, n, 5_000).failure().map(Checks::claim).orElse("none"))
                 .isIn("agreement", "unanimity");
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({ALL_ROUNDS + ", 7"})
+    void random_runs_among_seven_break_it_without_the_predicate_on_all_rounds(String dropped, int n) {
+        random_runs_break_it_without_either_predicate(dropped, n);
     }
 
     /** Among six it takes more than a minute. The page of the algorithm shows what is recorded here. */

@@ -8,6 +8,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +38,12 @@ class GameOfLifeTest {
 
     @Test
     void no_claim_breaks_in_random_runs() {
+        Checks.noClaimBreaksInFewRuns(Protocol.of(() -> new GameOfLife(2, 2)), 5);
+    }
+
+    @Tag("heavy")
+    @Test
+    void no_claim_breaks_in_many_random_runs() {
         Checks.noClaimBreaks(Protocol.of(() -> new GameOfLife(2, 2)), 5);
     }
 }

@@ -6,20 +6,24 @@ import dev.earshot.protocols.commit.TwoPhaseCommit.Outcome;
 import dev.earshot.protocols.commit.TwoPhaseCommit.Vote;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BrokenTwoPhaseCommitProofTest {
     @ParameterizedTest
-    @CsvSource({
-        "ABORT_WITHOUT_NEWS, agreement, 2, 2",
-        "COMMIT_ON_VOTES_HEARD, commit validity, 1, 2",
-        "COMMIT_ON_A_MAJORITY, commit validity, 3, 2"
-    })
+    @CsvSource({"COMMIT_ON_VOTES_HEARD, commit validity, 1, 2"})
     void an_execution_breaks_the_claim(Flaw flaw, String claim, int n, int rounds) {
         Protocol<?> broken = Protocol.of(() -> new BrokenTwoPhaseCommit(flaw), BrokenTwoPhaseCommitProofTest::believed);
 
         Refutations.refuted(broken, claim, n, rounds);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"ABORT_WITHOUT_NEWS, agreement, 2, 2", "COMMIT_ON_A_MAJORITY, commit validity, 3, 2"})
+    void an_execution_breaks_the_claim_with_other_flaws(Flaw flaw, String claim, int n, int rounds) {
+        an_execution_breaks_the_claim(flaw, claim, n, rounds);
     }
 
     private static void believed(Spec<BrokenTwoPhaseCommit> spec) {

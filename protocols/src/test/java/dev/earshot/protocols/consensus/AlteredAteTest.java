@@ -15,6 +15,7 @@ import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,13 @@ class AlteredAteTest {
     @ParameterizedTest
     @CsvSource({"4, 2, 2, 0", "5, 4, 4, 1", "9, 8, 8, 2"})
     void no_claim_breaks_while_at_most_alpha_messages_to_each_are_altered(int n, int t, int e, int alpha) {
+        Checks.noClaimBreaksInFewRuns(protocol(t, e, alpha), n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"4, 2, 2, 0", "5, 4, 4, 1", "9, 8, 8, 2"})
+    void no_claim_breaks_while_at_most_alpha_messages_to_each_are_altered_in_many_runs(int n, int t, int e, int alpha) {
         Checks.noClaimBreaks(protocol(t, e, alpha), n);
     }
 

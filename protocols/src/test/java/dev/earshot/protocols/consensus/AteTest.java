@@ -10,6 +10,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,12 +48,26 @@ class AteTest {
     @ParameterizedTest
     @CsvSource({"3, 2, 1", "4, 2, 2", "5, 0, 4", "5, 2, 3", "5, 4, 2", "7, 4, 4"})
     void no_claim_breaks_whatever_is_heard(int n, int t, int e) {
+        Checks.noClaimBreaksInFewRuns(protocol(t, e), n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"3, 2, 1", "4, 2, 2", "5, 0, 4", "5, 2, 3", "5, 4, 2", "7, 4, 4"})
+    void no_claim_breaks_whatever_is_heard_in_many_runs(int n, int t, int e) {
         Checks.noClaimBreaks(protocol(t, e), n);
     }
 
     @ParameterizedTest
     @CsvSource({"2, 0, 1", "3, 2, 1", "4, 2, 2", "4, 0, 3", "5, 4, 2"})
     void the_invariants_carry_themselves_on_and_imply_the_rest(int n, int t, int e) {
+        Checks.invariantsAreInductiveInFewWalks(protocol(t, e), n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"2, 0, 1", "3, 2, 1", "4, 2, 2", "4, 0, 3", "5, 4, 2"})
+    void the_invariants_carry_themselves_on_and_imply_the_rest_in_many_walks(int n, int t, int e) {
         Checks.invariantsAreInductive(protocol(t, e), n);
     }
 

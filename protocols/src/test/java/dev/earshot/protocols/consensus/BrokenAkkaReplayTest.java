@@ -11,6 +11,7 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -77,6 +78,14 @@ class BrokenAkkaReplayTest {
                 .flatMap(it -> it);
     }
 
+    static Stream<Arguments> amongTwo() {
+        return broken().filter(it -> it.get()[2].equals(2));
+    }
+
+    static Stream<Arguments> amongMore() {
+        return broken().filter(it -> !it.get()[2].equals(2));
+    }
+
     private interface Maker<F, P> {
         P make(F flaw);
     }
@@ -89,7 +98,7 @@ class BrokenAkkaReplayTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("broken")
+    @MethodSource("amongTwo")
     void what_exploring_finds_breaks_on_akka_too(String name, Protocol<?> protocol, int n) throws InterruptedException {
         Exploration exploration =
                 Explorer.explore(protocol, ExplorationOptions.of(n).withClaims("agreement"));
@@ -101,5 +110,13 @@ class BrokenAkkaReplayTest {
                     assertThat(trace.violation()).isPresent();
                     Checks.runsOnAkka(protocol, trace.schedule(), name + ", n = " + n);
                 });
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("amongMore")
+    void what_exploring_finds_breaks_on_akka_too_among_more(String name, Protocol<?> protocol, int n)
+            throws InterruptedException {
+        what_exploring_finds_breaks_on_akka_too(name, protocol, n);
     }
 }

@@ -29,12 +29,16 @@ class BrokenConsensusProofTest {
         return Stream.of(
                 Arguments.of(oneThirdRule(BrokenOneThirdRule.Flaw.HALF_TWICE), 3, 2),
                 Arguments.of(oneThirdRule(BrokenOneThirdRule.Flaw.NO_THRESHOLDS), 2, 1),
-                Arguments.of(uniformVoting(PerRound.nonEmpty()), 2, 2),
                 Arguments.of(uniformVoting(PerRound.arbitrary()), 2, 2),
                 Arguments.of(uniformVoting(BrokenUniformVoting.Flaw.DECIDE_ON_ANY_VOTE), 2, 4),
-                Arguments.of(benOrUnderAnyHeardOfSets(), 2, 6),
                 Arguments.of(benOr(BrokenBenOr.Flaw.VOTE_ON_A_THIRD), 4, 4),
                 Arguments.of(shortLastVoting(BrokenShortLastVoting.Flaw.DECIDE_ON_A_THIRD), 5, 6));
+    }
+
+    /** The same, where the code is right and its assumption is too weak. */
+    static Stream<Arguments> weaklyAssumed() {
+        return Stream.of(
+                Arguments.of(uniformVoting(PerRound.nonEmpty()), 2, 2), Arguments.of(benOrUnderAnyHeardOfSets(), 2, 6));
     }
 
     /**
@@ -44,15 +48,26 @@ class BrokenConsensusProofTest {
     static Stream<Arguments> brokenLate() {
         return Stream.of(
                 Arguments.of(oneThirdRule(BrokenOneThirdRule.Flaw.ADOPT_ON_HALF), 7, 2),
-                Arguments.of(Protocol.of(() -> new BrokenAte<Integer>(3, 3)), 5, 2),
+                Arguments.of(Protocol.of(() -> new BrokenAte<Integer>(3, 3)), 5, 2));
+    }
+
+    static Stream<Arguments> brokenLastVoting() {
+        return Stream.of(
                 Arguments.of(lastVoting(BrokenLastVoting.Flaw.IGNORE_TIMESTAMPS), 3, 8),
                 Arguments.of(lastVoting(BrokenLastVoting.Flaw.READY_ON_A_THIRD), 5, 8));
     }
 
     @ParameterizedTest(name = "{0} among {1} in {2} rounds")
-    @MethodSource("broken")
+    @MethodSource("weaklyAssumed")
     void an_execution_breaks_agreement(Protocol<?> broken, int n, int rounds) {
         Refutations.refuted(broken, "agreement", n, rounds);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest(name = "{0} among {1} in {2} rounds")
+    @MethodSource("broken")
+    void an_execution_breaks_agreement_with_other_flaws(Protocol<?> broken, int n, int rounds) {
+        an_execution_breaks_agreement(broken, n, rounds);
     }
 
     @Tag("heavy")
@@ -60,6 +75,13 @@ class BrokenConsensusProofTest {
     @MethodSource("brokenLate")
     void a_long_or_large_execution_breaks_agreement(Protocol<?> broken, int n, int rounds) {
         Refutations.refuted(broken, "agreement", n, rounds);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest(name = "{0} among {1} in {2} rounds")
+    @MethodSource("brokenLastVoting")
+    void an_execution_of_two_phases_breaks_last_voting(Protocol<?> broken, int n, int rounds) {
+        a_long_or_large_execution_breaks_agreement(broken, n, rounds);
     }
 
     /** With an assumption that nothing satisfies everything could be proved. */

@@ -69,27 +69,34 @@ class BrokenExplorationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "COLLECT_FROM_ANY, 3, 6",
-        "IGNORE_TIMESTAMPS, 3, 6",
-        "KEEP_THE_VALUE, 3, 3",
-        "DECIDE_ON_ANY_ACKNOWLEDGEMENT, 3, 6",
-        "ALL_ACKNOWLEDGE, 3, 6"
-    })
+    @CsvSource({"KEEP_THE_VALUE, 3, 3"})
     void chandra_toueg(BrokenChandraToueg.Flaw flaw, int n, int rounds) {
         assertBreaks(Protocol.of(() -> new BrokenChandraToueg<Integer>(flaw)), n, rounds);
     }
 
+    @Tag("heavy")
     @ParameterizedTest
     @CsvSource({
+        "COLLECT_FROM_ANY, 3, 6",
         "IGNORE_TIMESTAMPS, 3, 6",
-        "PICK_FROM_ANY, 3, 6",
-        "VOTE_FOR_ANY, 3, 3",
-        "DECIDE_ON_ANY_VOTE, 3, 6",
-        "HALF_THRICE, 2, 3"
+        "DECIDE_ON_ANY_ACKNOWLEDGEMENT, 3, 6",
+        "ALL_ACKNOWLEDGE, 3, 6"
     })
+    void chandra_toueg_in_two_phases(BrokenChandraToueg.Flaw flaw, int n, int rounds) {
+        chandra_toueg(flaw, n, rounds);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VOTE_FOR_ANY, 3, 3", "HALF_THRICE, 2, 3"})
     void new_algorithm(BrokenNewAlgorithm.Flaw flaw, int n, int rounds) {
         assertBreaks(Protocol.of(() -> new BrokenNewAlgorithm<Integer>(flaw)), n, rounds);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"IGNORE_TIMESTAMPS, 3, 6", "PICK_FROM_ANY, 3, 6", "DECIDE_ON_ANY_VOTE, 3, 6"})
+    void new_algorithm_in_two_phases(BrokenNewAlgorithm.Flaw flaw, int n, int rounds) {
+        new_algorithm(flaw, n, rounds);
     }
 
     @ParameterizedTest
@@ -99,9 +106,16 @@ class BrokenExplorationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"HALF_TWICE, 2, 8", "KEEP_THE_VALUE, 2, 12", "IGNORE_TIMESTAMPS, 3, 8", "KEEP_THE_TIMESTAMP, 3, 8"})
+    @CsvSource({"HALF_TWICE, 2, 8", "KEEP_THE_VALUE, 2, 12"})
     void last_voting(BrokenLastVoting.Flaw flaw, int n, int rounds) {
         assertBreaks(Protocol.of(() -> new BrokenLastVoting<Integer>(flaw)), n, rounds);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"IGNORE_TIMESTAMPS, 3, 8", "KEEP_THE_TIMESTAMP, 3, 8"})
+    void last_voting_with_wrong_timestamps(BrokenLastVoting.Flaw flaw, int n, int rounds) {
+        last_voting(flaw, n, rounds);
     }
 
     @Tag("heavy")
@@ -118,9 +132,16 @@ class BrokenExplorationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"HALF_TWICE, 2, 6", "IGNORE_TIMESTAMPS, 3, 6"})
+    @CsvSource({"HALF_TWICE, 2, 6"})
     void short_last_voting(BrokenShortLastVoting.Flaw flaw, int n, int rounds) {
         assertBreaks(Protocol.of(() -> new BrokenShortLastVoting<Integer>(flaw)), n, rounds);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"IGNORE_TIMESTAMPS, 3, 6"})
+    void short_last_voting_with_wrong_timestamps(BrokenShortLastVoting.Flaw flaw, int n, int rounds) {
+        short_last_voting(flaw, n, rounds);
     }
 
     @Tag("heavy")

@@ -18,6 +18,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,12 +77,26 @@ class LastVotingTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 5})
     void no_claim_breaks_whatever_is_heard(int n) {
+        Checks.noClaimBreaksInFewRuns(protocol, n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4, 5})
+    void no_claim_breaks_whatever_is_heard_in_many_runs(int n) {
         Checks.noClaimBreaks(protocol, n);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4})
     void the_invariants_carry_themselves_on_and_imply_the_rest(int n) {
+        Checks.invariantsAreInductiveInFewWalks(protocol, n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void the_invariants_carry_themselves_on_and_imply_the_rest_in_many_walks(int n) {
         Checks.invariantsAreInductive(protocol, n);
     }
 

@@ -11,6 +11,7 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is true besides, and needed by nothing, costs no proof: each of these had one that did. */
@@ -54,6 +55,7 @@ class MoreInvariantsTest {
                 .toList();
     }
 
+    @Tag("heavy")
     @Test
     void one_third_rule_is_proved_with_more_invariants() {
         assertThat(open(Protocol.of(OneThirdRule<Integer>::new, MoreInvariantsTest::oneThirdRule)))

@@ -11,6 +11,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,12 +38,26 @@ class CentralLockTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4})
     void no_claim_breaks_whatever_is_heard(int n) {
+        Checks.noClaimBreaksInFewRuns(protocol, n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void no_claim_breaks_whatever_is_heard_in_many_runs(int n) {
         Checks.noClaimBreaks(protocol, n);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void the_invariants_carry_themselves_on_and_imply_the_rest(int n) {
+        Checks.invariantsAreInductiveInFewWalks(protocol, n);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void the_invariants_carry_themselves_on_and_imply_the_rest_in_many_walks(int n) {
         Checks.invariantsAreInductive(protocol, n);
     }
 

@@ -46,6 +46,12 @@ class DynamicMembershipTest {
 
     @Test
     void no_claim_breaks_in_random_runs() {
+        Checks.noClaimBreaksInFewRuns(protocol(4), 5);
+    }
+
+    @Tag("heavy")
+    @Test
+    void no_claim_breaks_in_many_random_runs() {
         Checks.noClaimBreaks(protocol(4), 5);
     }
 

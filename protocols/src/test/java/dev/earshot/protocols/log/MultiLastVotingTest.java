@@ -10,6 +10,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MultiLastVotingTest {
@@ -47,11 +48,23 @@ class MultiLastVotingTest {
 
     @Test
     void no_claim_breaks_in_random_runs() {
+        Checks.noClaimBreaksInFewRuns(THREE, 4);
+    }
+
+    @Tag("heavy")
+    @Test
+    void no_claim_breaks_in_many_random_runs() {
         Checks.noClaimBreaks(THREE, 4);
     }
 
     @Test
     void the_invariants_carry_themselves_on_and_imply_the_rest() {
+        Checks.invariantsAreInductiveInFewWalks(THREE, 3);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_invariants_carry_themselves_on_and_imply_the_rest_in_many_walks() {
         Checks.invariantsAreInductive(THREE, 3);
     }
 }

@@ -58,20 +58,48 @@ class RecoveryTest {
     @ParameterizedTest
     @MethodSource("kinds")
     void after_many_crashes_all_decide_as_in_lock_step(String name) {
-        random(name, 1000);
+        random(name, 0, 100);
     }
 
     @Tag("heavy")
     @ParameterizedTest
     @MethodSource("kinds")
-    void so_they_do_in_a_million_runs(String name) {
-        random(name, 250_000);
+    void so_they_do_in_part_1_of_a_million_runs(String name) {
+        random(name, 0, 50_000);
     }
 
-    private static void random(String name, int runs) {
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void so_they_do_in_part_2_of_a_million_runs(String name) {
+        random(name, 50_000, 50_000);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void so_they_do_in_part_3_of_a_million_runs(String name) {
+        random(name, 100_000, 50_000);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void so_they_do_in_part_4_of_a_million_runs(String name) {
+        random(name, 150_000, 50_000);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("kinds")
+    void so_they_do_in_part_5_of_a_million_runs(String name) {
+        random(name, 200_000, 50_000);
+    }
+
+    private static void random(String name, long firstSeed, int runs) {
         Protocol<?> protocol = load(name);
         long recoveries = 0;
-        for (long seed = 0; seed < runs; seed++) {
+        for (long seed = firstSeed; seed < firstSeed + runs; seed++) {
             CrashingRun<?> run = new CrashingRun<>(protocol, Mutant.NONE, seed).run(0.15);
 
             assertThat(run.fault()).as("seed %d", seed).isEmpty();
