@@ -59,7 +59,8 @@
     <snakeyaml.version>2.5</snakeyaml.version>
     <ssj.version>3.3.2</ssj.version>
     <z3.version>4.14.1</z3.version>
-    <lint>-Xlint:all,-processing</lint>
+    <!-- "exports" would warn of each nullness annotation; ApiTest checks what signatures reach -->
+    <lint>-Xlint:all,-processing,-exports,-missing-explicit-ctor</lint>
     <test.jvm.args/>
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- for modules whose tests compute for minutes: the optimising compiler, for the hottest code only and with little inlining -->
@@ -67,6 +68,8 @@
     <!-- the phase in which a module's artifacts go to target/repository; none for what is not published -->
     <publish.phase>package</publish.phase>
     <test.groups.excluded>heavy,catalogue</test.groups.excluded>
+    <!-- whether small examples are verified with the full budgets -->
+    <earshot.test.full>false</earshot.test.full>
     <golden.update>false</golden.update>
   </properties>
 
@@ -119,6 +122,7 @@
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.earshot</groupId><artifactId>earshot-maven-plugin</artifactId><version>${project.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -140,18 +144,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-plugin-plugin</artifactId><version>${maven-plugin-tools.version}</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin>
-          <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.1</version>
-          <configuration>
-            <archive>
-              <manifestEntries>
-                <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
-              </manifestEntries>
-            </archive>
-          </configuration>
-        </plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
@@ -165,6 +158,7 @@
             <excludedGroups>${test.groups.excluded}</excludedGroups>
             <systemPropertyVariables>
               <golden.update>${golden.update}</golden.update>
+              <earshot.test.full>${earshot.test.full}</earshot.test.full>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -177,6 +171,8 @@
         <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
+          <!-- tests are compiled and run on the class path -->
+          <useModulePath>false</useModulePath>
           <compilerArgs>
             <arg>${lint}</arg>
             <arg>-Werror</arg>
@@ -221,6 +217,25 @@
         <executions>
           <execution>
             <goals><goal>jar-no-fork</goal></goals>
+            <phase>${publish.phase}</phase>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <version>3.12.0</version>
+        <configuration>
+          <doclint>none</doclint>
+          <quiet>true</quiet>
+          <notimestamp>true</notimestamp>
+          <use>false</use>
+          <detectOfflineLinks>false</detectOfflineLinks>
+          <additionalJOptions><option>-J-XX:TieredStopAtLevel=1</option><option>-J-XX:+UseSerialGC</option></additionalJOptions>
+        </configuration>
+        <executions>
+          <execution>
+            <goals><goal>jar</goal></goals>
             <phase>${publish.phase}</phase>
           </execution>
         </executions>
@@ -276,7 +291,7 @@
       <id>newer-jdk</id>
       <activation><jdk>[21,)</jdk></activation>
       <properties>
-        <lint>-Xlint:all,-processing,-this-escape</lint>
+        <lint>-Xlint:all,-processing,-exports,-missing-explicit-ctor,-this-escape</lint>
       </properties>
     </profile>
     <profile>
@@ -288,10 +303,36 @@
       </properties>
     </profile>
     <profile>
+      <!-- what Maven Central asks for but signatures, in distribution/target/central: see CONTRIBUTING.md -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>release</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireReleaseVersion/>
+                    <requireReleaseDeps/>
+                    <requireJavaVersion><version>[17,18)</version><message>A release is built with JDK 17, so that others can build the same bytes.</message></requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- long suites: large n, many seeds -->
       <id>heavy</id>
       <properties>
         <test.groups.excluded/>
+        <earshot.test.full>true</earshot.test.full>
         <test.compiler/>
         <test.compiler.long/>
       </properties>

@@ -12,7 +12,6 @@
 
   <properties>
     <publish.phase>none</publish.phase>
-    <module.name>dev.earshot.benchmarks</module.name>
   </properties>
 
   <dependencies>

@@ -11,10 +11,6 @@
   <name>Earshot Maven plugin</name>
   <description>Verifies the protocols of a project in its build.</description>
 
-  <properties>
-    <module.name>dev.earshot.maven</module.name>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-cli</artifactId></dependency>
     <dependency><groupId>org.apache.maven</groupId><artifactId>maven-plugin-api</artifactId><scope>provided</scope></dependency>
@@ -26,9 +22,24 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive><manifestEntries><Automatic-Module-Name>dev.earshot.maven</Automatic-Module-Name></manifestEntries></archive>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-plugin-plugin</artifactId>
         <configuration>
           <goalPrefix>earshot</goalPrefix>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <!-- no Java API here, and no module -->
+          <legacyMode>true</legacyMode>
         </configuration>
       </plugin>
     </plugins>

@@ -14,7 +14,6 @@
     <test.compiler>${test.compiler.long}</test.compiler>
     <!-- the proofs of the catalogue take longest; begun late, they leave the other JVM idle -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
-    <module.name>dev.earshot.protocols</module.name>
   </properties>
 
   <dependencies>

@@ -10,10 +10,6 @@
   <name>Earshot rounds-runtime</name>
   <description>Makes algorithms run: rounds closed by quorum, timeout or catch-up, on Akka.</description>
 
-  <properties>
-    <module.name>dev.earshot.runtime</module.name>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId></dependency>
     <dependency><groupId>com.typesafe.akka</groupId><artifactId>akka-actor-typed_2.13</artifactId></dependency>

@@ -10,12 +10,9 @@
   <name>Earshot specs</name>
   <description>What an algorithm is and what it claims; the reference semantics.</description>
 
-  <properties>
-    <module.name>dev.earshot.specs</module.name>
-  </properties>
-
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -12,7 +12,6 @@
 
   <properties>
     <test.compiler>${test.compiler.long}</test.compiler>
-    <module.name>dev.earshot.verifier</module.name>
   </properties>
 
   <dependencies>
