@@ -33,6 +33,7 @@
     <module>cli</module>
     <module>maven-plugin</module>
     <module>benchmarks</module>
+    <module>lint</module>
   </modules>
 
   <properties>
