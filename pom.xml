@@ -34,6 +34,7 @@
     <module>maven-plugin</module>
     <module>benchmarks</module>
     <module>lint</module>
+    <module>distribution</module>
   </modules>
 
   <properties>

@@ -1,0 +1,128 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.earshot</groupId>
+    <artifactId>earshot</artifactId>
+    <version>0.2.0</version>
+  </parent>
+  <artifactId>earshot-distribution</artifactId>
+  <name>Earshot archive</name>
+  <description>The archive from which Earshot is installed.</description>
+
+  <properties>
+    <publish.phase>none</publish.phase>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
+  <dependencies>
+    <!-- is built after all else that the archive holds -->
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-maven-plugin</artifactId></dependency>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>compile</scope></dependency>
+  </dependencies>
+
+  <build>
+    <finalName>earshot-${project.version}</finalName>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions><execution><id>default-jar</id><phase>none</phase></execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>completion</id>
+            <goals><goal>run</goal></goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <target>
+                <java jar="${project.basedir}/../cli/target/earshot-cli.jar" fork="true" failonerror="true" logError="true" output="${project.build.directory}/completion">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <arg value="completion"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.7.1</version>
+        <executions>
+          <execution>
+            <goals><goal>single</goal></goals>
+            <phase>package</phase>
+            <configuration>
+              <descriptors><descriptor>src/main/archive.xml</descriptor></descriptors>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <recompressZippedFiles>false</recompressZippedFiles>
+              <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <!-- the tests install the archive -->
+            <phase>integration-test</phase>
+            <configuration>
+              <systemPropertyVariables>
+                <earshot.version>${project.version}</earshot.version>
+                <maven.home>${maven.home}</maven.home>
+                <fetched>${settings.localRepository}</fetched>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>central</id>
+                <goals><goal>run</goal></goals>
+                <phase>package</phase>
+                <configuration>
+                  <target>
+                    <property name="bundle" value="${project.build.directory}/central"/>
+                    <delete dir="${bundle}" quiet="true"/>
+                    <copy todir="${bundle}"><fileset dir="${project.basedir}/../target/repository"/></copy>
+                    <checksum algorithm="MD5" fileext=".md5"><fileset dir="${bundle}" excludes="**/*.sha1"/></checksum>
+                    <fail message="A release needs a Javadoc jar beside each sources jar; build it without -Dmaven.javadoc.skip.">
+                      <condition>
+                        <resourcecount when="greater" count="0">
+                          <fileset dir="${bundle}" includes="**/*-sources.jar">
+                            <present present="srconly" targetdir="${bundle}"><globmapper from="*-sources.jar" to="*-javadoc.jar"/></present>
+                          </fileset>
+                        </resourcecount>
+                      </condition>
+                    </fail>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>
