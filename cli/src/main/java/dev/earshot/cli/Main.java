@@ -48,7 +48,8 @@ public final class Main {
                 err.write(outOfMemory, 0, outOfMemory.length);
                 exit(badInput);
             } else if (thread == main && e instanceof LinkageError) {
-                err.println("error: Earshot cannot start: " + e + "; remove cli/target, and build it again");
+                err.println(
+                        "error: Earshot cannot start: " + e + "; install it again, or in a clone remove cli/target");
                 exit(badInput);
             } else {
                 err.print("Exception in thread \"" + thread.getName() + "\" ");

@@ -127,7 +127,8 @@ class LauncherTest {
                         BUILDING + "earshot: Building Earshot specs 1.0   [1/2]\nearshot: built\n" + ran("list a b"));
         assertThat(first.exit()).isEqualTo(7);
         assertThat(next.text()).isEqualTo(ran("list"));
-        assertThat(Files.readString(folder.resolve("mvn.calls"))).isEqualTo("-B -DskipTests -pl cli -am package\n");
+        assertThat(Files.readString(folder.resolve("mvn.calls")))
+                .isEqualTo("-B -DskipTests -Dmaven.javadoc.skip -pl cli -am package\n");
     }
 
     @Test
@@ -205,7 +206,7 @@ class LauncherTest {
 
         assertThat(launched.text())
                 .isEqualTo(BUILDING + "[ERROR] no\nerror: the build failed, see above; the same by hand, in '" + clone
-                        + "': " + folder.resolve("mvn") + " -DskipTests -pl cli -am package\n");
+                        + "': " + folder.resolve("mvn") + " -DskipTests -Dmaven.javadoc.skip -pl cli -am package\n");
         assertThat(launched.exit()).isEqualTo(3);
         assertThat(clone.resolve("cli/target/earshot.built")).doesNotExist();
         assertThat(clone.resolve("cli/target/earshot.lock")).doesNotExist();
@@ -311,6 +312,99 @@ class LauncherTest {
 
         assertThat(launched.text()).contains("could not open jvm.cfg\nerror: ");
         assertThat(launched.exit()).isEqualTo(3);
+    }
+
+    /** An archive in the clone that is newer than the sources, with a jar of the given text. */
+    private void archive(String jar) throws Exception {
+        Path tree = folder.resolve("earshot-1.0");
+        write(tree.resolve("lib/earshot/earshot-cli.jar"), jar);
+        write(tree.resolve("lib/earshot/lib/" + jar + ".jar"), "");
+        write(tree.resolve("share/doc/earshot/README.md"), "");
+        script(tree.resolve("bin/earshot"), Files.readString(clone.resolve("earshot")));
+        write(clone.resolve("pom.xml"), "<project>\n  <version>1.0</version>\n</project>\n");
+        touchAll(Instant.parse("2020-01-01T00:00:00Z"));
+        write(clone.resolve("cli/target/earshot-cli.jar"), jar);
+        Files.createDirectories(clone.resolve("distribution/target"));
+        Files.writeString(
+                folder.resolve("jdk/bin/java"),
+                Files.readString(folder.resolve("jdk/bin/java")).replace("exit 7", "exit 0"));
+        assertThat(shell("tar -czf 'a clone/distribution/target/earshot-1.0.tar.gz' earshot-1.0 && rm -r earshot-1.0")
+                        .exit())
+                .isZero();
+    }
+
+    private Launched shell(String line) throws Exception {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", line).directory(folder.toFile());
+        builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
+        builder.environment().put("XDG_CACHE_HOME", folder.resolve("cache").toString());
+        Process process = builder.redirectErrorStream(true).start();
+        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Launched(process.waitFor(), text);
+    }
+
+    @Test
+    void an_installation_replaces_the_earlier_one_and_runs_without_the_clone() throws Exception {
+        write(folder.resolve("to here/bin/other"), "another program");
+        archive("old");
+        launch("install", "to here");
+        archive("new");
+
+        Launched installed = launch("install", "to here");
+
+        assertThat(installed.text()).startsWith("INSTALLED ").contains("add " + folder + "/to here/bin to PATH");
+        assertThat(shell("ls -A 'to here/bin' 'to here/lib' 'to here/lib/earshot/lib' | xargs")
+                        .text())
+                .isEqualTo("to here/bin: earshot other to here/lib: earshot to here/lib/earshot/lib: new.jar\n");
+        assertThat(shell("rm -r 'a clone' && 'to here/bin/earshot' list").text())
+                .isEqualTo("-jar " + folder + "/to here/lib/earshot/earshot-cli.jar list\n");
+        assertThat(builds()).isZero();
+    }
+
+    @Test
+    void installing_leaves_alone_what_is_not_earshot_and_keeps_the_installation_if_the_archive_is_damaged()
+            throws Exception {
+        archive("old");
+        write(folder.resolve("a/lib/earshot/notes.txt"), "mine");
+        write(folder.resolve("b/bin/earshot"), "mine");
+        launch("install", "c");
+        write(clone.resolve("distribution/target/earshot-1.0.tar.gz"), "damaged");
+
+        assertThat(launch("install", "a"))
+                .isEqualTo(new Launched(
+                        3,
+                        "error: 'a/lib/earshot' is there and is no installation of Earshot; move it away, or name"
+                                + " another folder\n"));
+        assertThat(launch("install", "b").text()).startsWith("error: 'b/bin/earshot' is there and is not Earshot's");
+        assertThat(launch("install", "mvn").text()).startsWith("error: 'mvn' is a file");
+        assertThat(launch("install"))
+                .isEqualTo(new Launched(3, "error: install takes one folder, as in: earshot install ~/.local\n"));
+        assertThat(launch("install", "c").exit()).isEqualTo(3);
+        assertThat(folder.resolve("a/lib/earshot/notes.txt")).hasContent("mine");
+        assertThat(folder.resolve("c/lib/earshot/earshot-cli.jar")).hasContent("old");
+    }
+
+    @Test
+    void an_installation_that_cannot_hold_the_class_archive_keeps_it_in_the_cache_or_does_without() throws Exception {
+        archive("old");
+        launch("install", "here");
+        shell("rm -r here/lib/earshot/cds && : >here/lib/earshot/cds");
+
+        assertThat(shell("here/bin/earshot list >/dev/null && ls cache/earshot/cds")
+                        .text())
+                .matches("[0-9]+-17.jsa\n");
+        assertThat(shell("rm -r cache && : >cache && here/bin/earshot list").text())
+                .isEqualTo("-jar " + folder + "/here/lib/earshot/earshot-cli.jar list\n");
+    }
+
+    @Test
+    void the_jvm_is_told_how_the_script_is_started_again() throws Exception {
+        archive("old");
+        launch("install", "here");
+        script(folder.resolve("jdk/bin/java"), "printf '%s\\n' \"$@\" | grep earshot.command");
+
+        assertThat(shell("here/bin/earshot list").text()).isEqualTo("-Dearshot.command=here/bin/earshot\n");
+        assertThat(shell("PATH=$PWD/here/bin:$PATH; earshot list").text()).isEqualTo("-Dearshot.command=earshot\n");
+        assertThat(shell("cd 'a clone' && sh earshot list").text()).isEqualTo("-Dearshot.command=./earshot\n");
     }
 
     @Test
