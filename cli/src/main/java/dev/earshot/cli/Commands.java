@@ -15,6 +15,7 @@ import dev.earshot.cli.run.ReplayCommand;
 import dev.earshot.cli.run.RunCommand;
 import dev.earshot.cli.run.SampleCommand;
 import dev.earshot.cli.run.SimulateCommand;
+import dev.earshot.cli.shard.MergeCommand;
 import dev.earshot.cli.verify.ExplainCommand;
 import dev.earshot.cli.verify.InferCommand;
 import dev.earshot.cli.verify.ShowCommand;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Option;
             SimulateCommand.class,
             SampleCommand.class,
             ExperimentCommand.class,
+            MergeCommand.class,
             ReplayCommand.class,
             NodeCommand.class,
             ProposeCommand.class,

@@ -19,6 +19,12 @@ import dev.earshot.cli.options.Version;
 import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
+import dev.earshot.cli.shard.Attempt;
+import dev.earshot.cli.shard.MergeCommand;
+import dev.earshot.cli.shard.Shard;
+import dev.earshot.cli.shard.ShardOption;
+import dev.earshot.cli.shard.Shardable;
+import dev.earshot.cli.shard.Shards;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
@@ -29,6 +35,7 @@ import dev.earshot.runtime.experiment.file.ExperimentFile;
 import dev.earshot.runtime.experiment.report.ExperimentReport;
 import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.experiment.run.ExperimentRunner;
+import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Origin;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.worker.RemoteWorkers;
@@ -52,12 +59,12 @@ import picocli.CommandLine.Parameters;
 /** Runs an experiment. */
 @picocli.CommandLine.Command(
         name = "experiment",
-        subcommands = CompareCommand.class,
+        subcommands = {CompareCommand.class, MergeCommand.class},
         description = {
             "Run every combination of the settings in FILE, and report latencies, costs and what networks did.",
             "A sweep that was interrupted goes on where it was when it is started again with the same --out."
         })
-public final class ExperimentCommand extends Question {
+public final class ExperimentCommand extends Question implements Shardable {
     /** No value of a list begins as the second half of 0,05 does. */
     private static final Pattern FRACTION = Pattern.compile("[0-9],0[0-9]");
 
@@ -102,11 +109,22 @@ public final class ExperimentCommand extends Question {
     WorkersOption workers;
 
     @Mixin
+    ShardOption sharding;
+
+    @Mixin
     ClassPathOption classPath;
 
     @Override
+    public ShardOption sharding() {
+        return sharding;
+    }
+
+    @Override
     protected Answer answer(Console console) throws Exception {
-        Experiment experiment = read(console);
+        Optional<Shard> shard = sharding.shard(spec);
+        Optional<Shards> shards = sharding.merged();
+        List<SettingLine> entries = shards.map(ExperimentShards::entries).orElseGet(() -> entries(console));
+        Experiment experiment = read(console, entries);
         SettingOptions.noteFilesRead(console, experiment);
         experiment
                 .settings()
@@ -115,13 +133,50 @@ public final class ExperimentCommand extends Question {
         Path relative = folder != null
                 ? folder
                 : Path.of("target", "earshot", experiment.name().replaceAll("[^\\w-]+", "-"));
+        if (shard.isPresent()) {
+            return shard(
+                    console, ExperimentShards.making(experiment, shard.get().count()), entries, shard.get(), relative);
+        } else if (shards.isPresent()) {
+            ExperimentShards records = ExperimentShards.merging(experiment, shards.get());
+            shards.get().require(records.study(spec, entries));
+            return reported(console, experiment, relative, records.machine(), out -> records.merge(shards.get(), out));
+        }
+        return reported(
+                console,
+                experiment,
+                relative,
+                Origin.machine(),
+                out -> swept(console, out, progress -> sweep(console, experiment, out, progress)));
+    }
+
+    /** Makes or finds runs. */
+    @FunctionalInterface
+    private interface Runs<T> {
+        List<Run> with(T given) throws InterruptedException;
+    }
+
+    private Answer shard(Console console, ExperimentShards records, List<SettingLine> entries, Shard shard, Path out)
+            throws InterruptedException {
+        try (Attempt attempt = new Attempt(console, records.study(spec, entries), shard, out)) {
+            List<Run> runs =
+                    swept(console, console.resolve(out), progress -> records.run(attempt, localThreads(), progress));
+            return attempt.answer(runs.size(), (int) runs.stream()
+                    .filter(run -> run.measured().get(Metric.BROKEN) > 0)
+                    .count());
+        }
+    }
+
+    /** @param inFolder puts all runs into the folder */
+    private Answer reported(
+            Console console, Experiment experiment, Path relative, Map<String, String> machine, Runs<Path> inFolder)
+            throws InterruptedException {
         console.folders().take(console, relative, "--out");
         Path out = console.resolve(relative);
         try {
-            List<Run> runs = swept(console, experiment, out);
+            List<Run> runs = inFolder.with(out);
             noteDown(console, runs);
             Summary summary = Summary.of(experiment, runs);
-            Map<String, String> environment = environment(console, experiment);
+            Map<String, String> environment = environment(console, experiment, machine);
             ExperimentReport.write(summary, out, environment);
             Answer answer =
                     new ExperimentAnswer(summary, undecided, relative, environment).answer(kept(console, summary));
@@ -144,7 +199,7 @@ public final class ExperimentCommand extends Question {
                         + " was killed and was not back when the run ended, so nobody waited for its results"));
     }
 
-    private Experiment read(Console console) {
+    private List<SettingLine> entries(Console console) {
         List<SettingLine> entries = new ArrayList<>();
         if (file != null) {
             entries.addAll(ExperimentFile.read(console.resolve(file), file.toString()));
@@ -153,6 +208,10 @@ public final class ExperimentCommand extends Question {
                     + " else is to be set; see earshot experiment --help");
         }
         settings.forEach(setting -> entries.add(entry(setting)));
+        return entries;
+    }
+
+    private Experiment read(Console console, List<SettingLine> entries) {
         ClassPath classes = classPath.get(console);
         return Experiment.of(
                 entries, (text, n) -> protocol(text, n, classes), new Models(classes.loader(), console.directory()));
@@ -201,8 +260,8 @@ public final class ExperimentCommand extends Question {
         }
     }
 
-    private List<Run> swept(Console console, Experiment experiment, Path out) throws InterruptedException {
-
+    private List<Run> swept(Console console, Path out, Runs<ExperimentRunner.Progress> sweep)
+            throws InterruptedException {
         long start = console.clock().getAsLong();
         AtomicBoolean cancelled = new AtomicBoolean();
         Runnable cancel = () -> {
@@ -214,7 +273,7 @@ public final class ExperimentCommand extends Question {
         try (ProgressBar progress = new ProgressBar(console, "runs", 1)) {
             return Interruption.possible(
                     cancel,
-                    () -> sweep(console, experiment, out, (done, all, earlier) -> {
+                    () -> sweep.with((done, all, earlier) -> {
                         if (cancelled.get()) {
                             throw new CancellationException();
                         }
@@ -230,13 +289,16 @@ public final class ExperimentCommand extends Question {
     private List<Run> sweep(Console console, Experiment experiment, Path out, ExperimentRunner.Progress progress)
             throws InterruptedException {
         if (!workers.isGiven()) {
-            return ExperimentRunner.run(
-                    experiment, out, threads == null ? Runtime.getRuntime().availableProcessors() : threads, progress);
+            return ExperimentRunner.run(experiment, out, localThreads(), progress);
         }
         try (RemoteWorkers remote = workers.connect(console)) {
             return ExperimentRunner.run(
                     experiment, out, threads == null ? RemoteWorkers.AT_ONCE : threads, progress, remote);
         }
+    }
+
+    private int localThreads() {
+        return threads == null ? Runtime.getRuntime().availableProcessors() : threads;
     }
 
     /** Keeps the first run in which a claim was false, if one was; the text that shows it. */
@@ -256,11 +318,12 @@ public final class ExperimentCommand extends Question {
         return refutation.text() + (real ? refutation.late() : "") + "  replay:  " + classPath.replaying(kept) + "\n";
     }
 
-    private static Map<String, String> environment(Console console, Experiment experiment) {
+    private static Map<String, String> environment(
+            Console console, Experiment experiment, Map<String, String> machine) {
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("earshot", new Version().getVersion()[0].substring("earshot ".length()));
         environment.put("commit", Commit.of(console.directory()).orElse("unknown"));
-        environment.putAll(Origin.machine());
+        environment.putAll(machine);
         experiment.origins().forEach((name, hash) -> environment.put("content of " + name, hash));
         for (Setting setting : experiment.settings()) {
             environment.put(

@@ -206,7 +206,7 @@ public final class OptionValues {
     }
 
     /** The format of the answer. */
-    static final class OutputFormat implements ITypeConverter<AnswerFormat> {
+    public static final class OutputFormat implements ITypeConverter<AnswerFormat> {
         @Override
         public AnswerFormat convert(String text) {
             for (AnswerFormat format : AnswerFormat.values()) {

@@ -14,6 +14,11 @@ import dev.earshot.cli.options.RunFiles;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.shard.Shard;
+import dev.earshot.cli.shard.ShardOption;
+import dev.earshot.cli.shard.Shardable;
+import dev.earshot.cli.shard.ShardedSeries;
+import dev.earshot.cli.shard.Shards;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.worker.RemoteWorkers;
 import dev.earshot.runtime.worker.SamplerText;
@@ -41,7 +46,7 @@ import picocli.CommandLine.Option;
             "Run PROTOCOL in lock-step rounds on random heard-of sets and watch its claims.",
             "A false claim is shown by the smallest run that was found, which replay executes again."
         })
-public final class SampleCommand extends Question {
+public final class SampleCommand extends Question implements Shardable {
     @Mixin
     ProtocolOptions protocol;
 
@@ -95,6 +100,14 @@ public final class SampleCommand extends Question {
     @Mixin
     WorkersOption workers;
 
+    @Mixin
+    ShardOption sharding;
+
+    @Override
+    public ShardOption sharding() {
+        return sharding;
+    }
+
     @Override
     protected boolean canBeCutShort() {
         return true;
@@ -102,7 +115,9 @@ public final class SampleCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws InterruptedException {
-        RunFiles.takeIfNamed(console, folder);
+        if (sharding.shard(spec).isEmpty()) {
+            RunFiles.takeIfNamed(console, folder);
+        }
         return sampled(console, protocol.load(console, group.n));
     }
 
@@ -120,7 +135,26 @@ public final class SampleCommand extends Question {
         int drawn = values == null ? needed.usual() : values;
         needed.note(drawn).ifPresent(note -> console.err().println("note: " + note));
         SamplerText sampler = new SamplerText(drawn, perRun, seed, Optional.ofNullable(under));
-        Sample sample;
+        Optional<Shard> shard = sharding.shard(spec);
+        if (shard.isPresent()) {
+            SampleSeries series = new SampleSeries(sampler.read(algorithm, group.n), runs, this::isInterrupted);
+            return ShardedSeries.run(console, SampleSeries.study(spec, algorithm), shard.get(), folder, series);
+        }
+        Sample sample = sharding.merged().isPresent()
+                ? merged(sharding.merged().get(), algorithm, sampler, runs)
+                : sample(console, algorithm, sampler, runs);
+        return answer(console, algorithm, predicate, sample);
+    }
+
+    private Sample merged(Shards shards, Protocol<?> algorithm, SamplerText sampler, int runs) {
+        shards.require(SampleSeries.study(spec, algorithm));
+        SampleSeries series = new SampleSeries(sampler.read(algorithm, group.n), runs, this::isInterrupted);
+        ShardedSeries.merge(shards, series);
+        return series.sum();
+    }
+
+    private Sample sample(Console console, Protocol<?> algorithm, SamplerText sampler, int runs)
+            throws InterruptedException {
         try (ProgressBar progress = new ProgressBar(console, "runs", runs)) {
             IntPredicate goOn = done -> {
                 progress.done(done);
@@ -128,16 +162,19 @@ public final class SampleCommand extends Question {
             };
             if (workers.isGiven()) {
                 try (RemoteWorkers remote = workers.connect(console)) {
-                    sample = remote.sample(
+                    return remote.sample(
                             SettingOptions.setting(spec, console, protocol, algorithm, group.n, true),
                             sampler,
                             runs,
                             goOn);
                 }
-            } else {
-                sample = sampler.read(algorithm, group.n).runs(runs).sample(goOn);
             }
+            return sampler.read(algorithm, group.n).runs(runs).sample(goOn);
         }
+    }
+
+    private <P extends RoundProcess<?, ?>> Answer answer(
+            Console console, Protocol<P> algorithm, Optional<RoundPredicate<P>> predicate, Sample sample) {
         SampleAnswer answer = new SampleAnswer(algorithm, sample, seed, assumed(algorithm));
         if (sample.failure().isEmpty()) {
             return answer.unrefuted();

@@ -15,6 +15,11 @@ import dev.earshot.cli.options.RunOptions;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.options.WorkersOption;
 import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.shard.Shard;
+import dev.earshot.cli.shard.ShardOption;
+import dev.earshot.cli.shard.Shardable;
+import dev.earshot.cli.shard.ShardedSeries;
+import dev.earshot.cli.shard.Shards;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.run.SingleInstance;
@@ -38,7 +43,7 @@ import picocli.CommandLine.Option;
             "Run PROTOCOL in virtual time, and watch its claims. The same seed gives the same run, on any machine.",
             "What goes wrong is said in the words of experiments; docs/formats/experiment.md explains them."
         })
-public final class SimulateCommand extends Question {
+public final class SimulateCommand extends Question implements Shardable {
     private static final int MAX_RUNS = 1_000_000_000;
 
     @Mixin
@@ -69,6 +74,14 @@ public final class SimulateCommand extends Question {
     @Mixin
     WorkersOption workers;
 
+    @Mixin
+    ShardOption sharding;
+
+    @Override
+    public ShardOption sharding() {
+        return sharding;
+    }
+
     @Override
     protected boolean canBeCutShort() {
         return true;
@@ -85,7 +98,9 @@ public final class SimulateCommand extends Question {
         Protocol<?> algorithm = protocol.load(console, group.n);
         Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);
-        RunFiles.takeIfNamed(console, options.folder);
+        if (sharding.shard(spec).isEmpty()) {
+            RunFiles.takeIfNamed(console, options.folder);
+        }
         return answer(
                 console,
                 algorithm,
@@ -96,6 +111,25 @@ public final class SimulateCommand extends Question {
             throws InterruptedException {
         List<Object> values = options.values(algorithm, group.n);
         Simulated<P> all = new Simulated<>(algorithm, values, seed);
+        Optional<Shard> shard = sharding.shard(spec);
+        Optional<Shards> shards = sharding.merged();
+        if (shard.isPresent() || shards.isPresent()) {
+            SimulateSeries<P> series = new SimulateSeries<>(setting, all, runs, this::isInterrupted);
+            if (shard.isPresent()) {
+                return ShardedSeries.run(console, series.study(spec), shard.get(), options.folder, series);
+            }
+            shards.get().require(series.study(spec));
+            ShardedSeries.merge(shards.get(), series);
+        } else {
+            simulate(console, setting, all);
+        }
+        return answer(console, algorithm, new SimulateAnswer<>(all, setting));
+    }
+
+    private <P extends RoundProcess<?, ?>> void simulate(Console console, Setting setting, Simulated<P> all)
+            throws InterruptedException {
+        Protocol<P> algorithm = all.protocol();
+        List<Object> values = all.inputs();
         try (ProgressBar progress = new ProgressBar(console, "runs", runs)) {
             for (int i = 0; i < runs && all.failing().isEmpty() && !isInterrupted(); i = all.runs()) {
                 SingleInstance<P> instance =
@@ -121,7 +155,6 @@ public final class SimulateCommand extends Question {
         if (all.runs() == 0) {
             throw new CancellationException("no run had come to its end");
         }
-        return answer(console, algorithm, new SimulateAnswer<>(all, setting));
     }
 
     /** Executes what was recorded once more, in lock-step: only what was executed there is shown. */

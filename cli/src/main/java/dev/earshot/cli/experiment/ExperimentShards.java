@@ -1,0 +1,188 @@
+package dev.earshot.cli.experiment;
+
+import dev.earshot.cli.shard.Attempt;
+import dev.earshot.cli.shard.Fields;
+import dev.earshot.cli.shard.Shards;
+import dev.earshot.cli.shard.Study;
+import dev.earshot.runtime.experiment.Experiment;
+import dev.earshot.runtime.experiment.SettingLine;
+import dev.earshot.runtime.experiment.run.ExperimentRunner;
+import dev.earshot.runtime.experiment.run.Measurements;
+import dev.earshot.runtime.experiment.run.Metric;
+import dev.earshot.runtime.experiment.run.Origin;
+import dev.earshot.runtime.experiment.run.Rows;
+import dev.earshot.runtime.experiment.run.Run;
+import dev.earshot.runtime.experiment.run.ShardedExperiment;
+import dev.earshot.runtime.monitor.BrokenRun;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.itf.ItfFile;
+import dev.earshot.specs.itf.ItfWriter;
+import dev.earshot.specs.itf.Recording;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The runs of an experiment as the records of shard files. */
+@NullMarked
+final class ExperimentShards {
+    private static final String RUN = "run";
+    private static final String KEY = "key ";
+    private static final String MACHINE = "machine ";
+
+    /** A longer trace might not fit in a line of the file once it is escaped. */
+    private static final int MAX_TRACE = 600_000;
+
+    private final Experiment experiment;
+    private final ShardedExperiment sharded;
+    private final Map<String, String> machine;
+
+    /** The settings for which this attempt has written a trace; only the first is ever shown. */
+    private final Set<Integer> traced = new HashSet<>();
+
+    private ExperimentShards(Experiment experiment, int shards, Map<String, String> machine) {
+        this.experiment = experiment;
+        this.sharded = new ShardedExperiment(experiment, shards);
+        this.machine = machine;
+    }
+
+    /** For making one of this many shards on this machine. */
+    static ExperimentShards making(Experiment experiment, int shards) {
+        return new ExperimentShards(experiment, shards, Origin.machine());
+    }
+
+    /** For merging these. */
+    static ExperimentShards merging(Experiment experiment, Shards shards) {
+        Map<String, String> machine = new LinkedHashMap<>(Origin.machine());
+        shards.study().under(MACHINE).forEach((name, values) -> machine.put(name, String.join(" ", values)));
+        return new ExperimentShards(experiment, shards.count(), machine);
+    }
+
+    /** The keys that the shards were given, so that the merge needs no experiment file. */
+    static List<SettingLine> entries(Shards shards) {
+        String where = "in the shards";
+        return shards.study().under(KEY).entrySet().stream()
+                .map(key -> new SettingLine(
+                        where,
+                        key.getKey(),
+                        key.getValue().stream()
+                                .map(text -> new SettingLine.Value(where, text))
+                                .toList()))
+                .toList();
+    }
+
+    /** Where real-time runs were measured; this machine if there are none. */
+    Map<String, String> machine() {
+        return machine;
+    }
+
+    /** The study of the experiment, which was read from these entries. */
+    Study study(CommandSpec command, List<SettingLine> entries) {
+        Study study = Study.of(command, ShardedExperiment.code())
+                .with("metrics", Stream.of(Metric.values()).map(Metric::column).toList());
+        for (SettingLine entry : entries) {
+            study = study.with(
+                    KEY + entry.key(),
+                    entry.values().stream().map(SettingLine.Value::text).toList());
+        }
+        for (Map.Entry<String, String> origin : experiment.origins().entrySet()) {
+            study = study.withContent(origin.getKey(), origin.getValue());
+        }
+        if (sharded.isReal()) {
+            for (Map.Entry<String, String> trait : machine.entrySet()) {
+                study = study.with(MACHINE + trait.getKey(), List.of(trait.getValue()));
+            }
+        }
+        return study;
+    }
+
+    /** Makes what is missing of a shard, and finishes its file; all its runs. */
+    List<Run> run(Attempt attempt, int threads, ExperimentRunner.Progress progress) throws InterruptedException {
+        int shard = attempt.shard().index();
+        List<Run> earlier = new ArrayList<>();
+        attempt.resume(record -> earlier.add(run(record, shard)));
+        List<Run> runs = sharded.run(shard, earlier, run -> attempt.add(record(run)), threads, progress);
+        attempt.finish();
+        return runs;
+    }
+
+    /** Writes the runs of all shards to the folder; these runs. */
+    List<Run> merge(Shards shards, Path folder) {
+        List<Run> runs = new ArrayList<>();
+        for (int index = 0; index < shards.count(); index++) {
+            int shard = index;
+            shards.records(shard, record -> runs.add(run(record, shard)));
+        }
+        return sharded.merge(runs, folder, machine);
+    }
+
+    private List<String> record(Run run) {
+        // a run in real time cannot be repeated, so its trace is kept
+        Optional<String> trace = run.broken()
+                .filter(broken -> traced.add(run.setting()))
+                .map(broken ->
+                        ItfWriter.write(experiment.settings().get(run.setting()).protocol(), broken.trace()))
+                .filter(text -> text.length() <= MAX_TRACE);
+        Fields.Builder record = new Fields.Builder()
+                .text(RUN)
+                .number(run.setting())
+                .number(run.repetition())
+                .number(run.seed());
+        Stream.of(Metric.values())
+                .forEach(metric -> record.text(Rows.number(run.measured().get(metric))));
+        record.number(run.down().size());
+        run.down().forEach(process -> record.number(process.index()));
+        return record.optional(trace).build();
+    }
+
+    private Run run(Fields record, int shard) {
+        int setting = record.count();
+        int repetition = record.count();
+        if (!record.kind().equals(RUN)
+                || setting >= experiment.settings().size()
+                || sharded.shardOf(experiment.settings().get(setting), repetition) != shard) {
+            throw record.unexpected();
+        }
+        long seed = record.number();
+        Measurements measured = new Measurements();
+        Stream.of(Metric.values()).forEach(metric -> measured.set(metric, value(record)));
+        List<Pid> down = new ArrayList<>();
+        for (int left = record.count(); left > 0; left--) {
+            down.add(Pid.of(record.count()));
+        }
+        Protocol<?> protocol = experiment.settings().get(setting).protocol();
+        Optional<BrokenRun> broken = record.optional().flatMap(trace -> executed(protocol, trace));
+        return new Run(setting, repetition, seed, measured, broken, down);
+    }
+
+    private static double value(Fields record) {
+        String text = record.text();
+        try {
+            return text.isEmpty()
+                    ? Double.NaN
+                    : text.equals("inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(text);
+        } catch (NumberFormatException e) {
+            throw record.unexpected();
+        }
+    }
+
+    /** Only what was executed in lock-step is shown. */
+    private static Optional<BrokenRun> executed(Protocol<?> protocol, String text) {
+        Recording recording = ItfFile.parse("a trace in a shard", text).decode(protocol);
+        Trace trace = recording
+                .violation()
+                .map(claim -> Trace.execute(protocol, recording.schedule(), claim))
+                .filter(executed -> executed.violation().isPresent())
+                .orElseGet(() -> Trace.execute(protocol, recording.schedule()));
+        return trace.violation().map(violation -> new BrokenRun(trace, violation, Optional.empty()));
+    }
+}

@@ -1,0 +1,106 @@
+package dev.earshot.cli.shard;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.options.Command;
+import dev.earshot.cli.options.Help;
+import dev.earshot.cli.options.OptionValues;
+import dev.earshot.cli.report.AnswerFormat;
+import dev.earshot.cli.report.Exit;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Starts the command that made some shards, with their runs in place of its own, so that both answer alike. */
+@CommandLine.Command(
+        name = "merge",
+        description = {
+            "Merge the shards that experiment, sample or simulate made with --shard.",
+            "Output, files and exit code are those of the same command without --shard."
+        })
+public final class MergeCommand implements Command {
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    @Parameters(
+            paramLabel = "SHARDS",
+            arity = "1..*",
+            description = "Shard files, or folders that were the --out of shards, in any order.")
+    List<Path> places = List.of();
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Where results go (default: SHARDS if that is one folder, else the command's default).")
+    @Nullable
+    Path folder;
+
+    @Option(names = "--record", paramLabel = "FILE", description = "For simulate: where to write the first run.")
+    @Nullable
+    Path record;
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            defaultValue = "text",
+            converter = OptionValues.OutputFormat.class,
+            description = "text or json (default: text)")
+    AnswerFormat format = AnswerFormat.TEXT;
+
+    @Mixin
+    ClassPathOption classPath = new ClassPathOption();
+
+    @Mixin
+    Help help = new Help();
+
+    @Override
+    public Exit run(Console console) throws Exception {
+        Shards shards = Shards.read(console, places);
+        Study study = shards.study();
+        if (!study.text(Study.VERSION).equals(Study.version())) {
+            throw new InputException("'" + shards.name(0) + "' was made by " + study.show(Study.VERSION)
+                    + ", and this is Earshot " + Study.version() + "; merge with the version that made the shards");
+        }
+        CommandLine line = spec.root().subcommands().get(study.command());
+        if (line == null || !(line.getCommand() instanceof Shardable command)) {
+            throw ShardFile.damaged(shards.name(0), "'" + study.command() + "' is no command that has shards");
+        } else if (record != null && line.getCommandSpec().findOption("--record") == null) {
+            throw new InputException(
+                    "--record is for simulate, and these are shards of " + study.command() + "; leave it out");
+        }
+        try {
+            line.parseArgs(arguments(console, study).toArray(String[]::new));
+        } catch (ParameterException e) {
+            throw new InputException(
+                    "the options in '" + shards.name(0) + "' cannot be used here: " + e.getMessage(), e);
+        }
+        command.sharding().merge(shards);
+        return command.run(console);
+    }
+
+    private List<String> arguments(Console console, Study study) {
+        List<String> arguments = new ArrayList<>(classPath.given());
+        arguments.add("--format=" + format.name().toLowerCase(Locale.ROOT));
+        if (folder != null) {
+            arguments.add("--out=" + folder);
+        } else if (places.size() == 1 && Files.isDirectory(console.resolve(places.get(0)))) {
+            arguments.add("--out=" + places.get(0));
+        }
+        if (record != null) {
+            arguments.add("--record=" + record);
+        }
+        arguments.addAll(study.arguments());
+        return arguments;
+    }
+}

@@ -1,0 +1,126 @@
+package dev.earshot.cli.shard;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.ProgressBar;
+import dev.earshot.cli.report.Answer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+
+/**
+ * One shard of a series: a range of consecutive runs. It stops at its first failing run and keeps only that run's
+ * number. The merge repeats the first failing run of all, and ignores those after it.
+ */
+public final class ShardedSeries {
+    private static final String RUNS = "runs";
+    private static final String FAILING = "failing";
+
+    private final Series series;
+    private final int first;
+    private final int end;
+    private int next;
+    private boolean failing;
+
+    private ShardedSeries(Series series, Shard shard) {
+        this.series = series;
+        this.first = shard.first(series.size());
+        this.end = shard.end(series.size());
+        this.next = first;
+    }
+
+    /** Makes what is missing of a shard, and writes it under the folder. */
+    public static Answer run(Console console, Study study, Shard shard, Path folder, Series series) {
+        try (Attempt attempt = new Attempt(console, study, shard, folder)) {
+            try {
+                return new ShardedSeries(series, shard).run(console, attempt);
+            } catch (CancellationException e) {
+                throw new CancellationException(attempt.unfinished());
+            }
+        }
+    }
+
+    private Answer run(Console console, Attempt attempt) {
+        attempt.resume(this::pass);
+        boolean recorded = failing;
+        try (ProgressBar progress = new ProgressBar(console, "runs", end - first)) {
+            while (next < end && !failing) {
+                Series.Stretch stretch = series.make(next, end);
+                if (stretch.runs() > 0) {
+                    Fields.Builder record =
+                            new Fields.Builder().text(RUNS).number(next).number(stretch.runs());
+                    stretch.figures().forEach(record::text);
+                    attempt.add(record.build());
+                }
+                next += stretch.runs();
+                failing = stretch.beforeFailure();
+                progress.done(next - first);
+            }
+        }
+        Runnable finish = () -> {
+            if (failing && !recorded) {
+                attempt.add(List.of(FAILING, "" + next));
+            }
+            attempt.finish();
+        };
+        if (failing && !failsAgain(finish)) {
+            throw unrepeatable("run " + next + " failed, and did not when it was repeated");
+        }
+        finish.run();
+        return failing ? attempt.answer(next - first + 1, 1) : attempt.answer(next - first, 0);
+    }
+
+    /** A run that throws again completes the shard too: an earlier shard may refute a claim, and that comes first. */
+    private boolean failsAgain(Runnable finish) {
+        try {
+            return series.repeat(next);
+        } catch (CancellationException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            finish.run();
+            throw e;
+        }
+    }
+
+    /** Checks that a record follows the last one, and moves past it; the number of its runs that did not fail. */
+    private int pass(Fields record) {
+        if (failing || next == end || record.count() != next) {
+            throw record.unexpected();
+        } else if (record.kind().equals(FAILING)) {
+            failing = true;
+            return 0;
+        }
+        int runs = record.count();
+        if (!record.kind().equals(RUNS) || runs < 1 || runs > end - next) {
+            throw record.unexpected();
+        }
+        next += runs;
+        return runs;
+    }
+
+    /** Adds the runs of all shards to the sum of the series, up to the first that fails. */
+    public static void merge(Shards shards, Series series) {
+        for (int index = 0; index < shards.count(); index++) {
+            ShardedSeries shard = new ShardedSeries(series, new Shard(index, shards.count()));
+            String name = shards.name(index);
+            shards.records(index, record -> {
+                int runs = shard.pass(record);
+                if (runs > 0 && !series.add(shard.next - runs, runs, record)) {
+                    throw unrepeatable("run " + (shard.next - runs) + " has other figures here than in '" + name + "'");
+                }
+            });
+            if (shard.failing) {
+                if (!series.repeat(shard.next)) {
+                    throw unrepeatable("run " + shard.next + " failed in '" + name + "', and does not here");
+                }
+                return;
+            } else if (shard.next < shard.end) {
+                throw ShardFile.damaged(name, "it lacks the runs from " + shard.next + " on");
+            }
+        }
+    }
+
+    private static InputException unrepeatable(String what) {
+        return new InputException(what + ", so the protocol is not deterministic; run the study without --shard");
+    }
+}
