@@ -4,6 +4,8 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.ShellWords;
 import picocli.AutoComplete;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -12,14 +14,21 @@ import picocli.CommandLine.Spec;
 /** Prints a shell completion script. Nothing else is printed, as the shell is to run it. */
 @picocli.CommandLine.Command(
         name = "completion",
-        description = "Print a script that makes bash or zsh complete the commands and options of earshot.",
-        footer = {"", "Use it in the current shell:  source <(./earshot completion)"})
+        description = "Print a script that makes bash or zsh complete the commands and options of earshot.")
 final class CompletionCommand implements Command {
-    @Spec
-    CommandSpec spec;
+    private CommandSpec spec;
 
     @Mixin
     Help help;
+
+    @Spec
+    void specify(CommandSpec spec) {
+        this.spec = spec;
+        // picocli reads a footer as a format string
+        String earshot =
+                ShellWords.quoted(Launcher.command().orElse("./earshot")).replace("%", "%%");
+        spec.usageMessage().footer("", "Use it in the current shell:  source <(" + earshot + " completion)");
+    }
 
     @Override
     public Exit run(Console console) {

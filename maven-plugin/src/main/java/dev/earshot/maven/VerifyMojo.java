@@ -5,6 +5,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
 import dev.earshot.specs.loading.CompiledProtocols;
 import dev.earshot.specs.loading.CompiledProtocols.Found;
+import dev.earshot.verifier.launch.Launcher;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.PrintStream;
@@ -160,6 +161,7 @@ public final class VerifyMojo extends AbstractMojo {
         arguments.addAll(names);
         arguments.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
         arguments.addAll(List.of("--format", format, "--out", out.getPath()));
+        arguments.addAll(List.of("--launcher", Launcher.ofBuild(directory.toPath())));
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         ByteArrayOutputStream problems = new ByteArrayOutputStream();
         int code = Shell.run(console(answer, problems), arguments.toArray(String[]::new));

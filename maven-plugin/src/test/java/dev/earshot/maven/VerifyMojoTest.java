@@ -84,10 +84,17 @@ class VerifyMojoTest {
     @Test
     void a_refuted_claim_fails_the_build_and_leaves_its_run() throws Exception {
         VerifyMojo mojo = mojo("MajorityVote");
+        Files.createFile(project.resolve("pom.xml"));
+        Path script = Files.createFile(project.resolve("earshot"));
+        assertThat(script.toFile().setExecutable(true)).isTrue();
 
         assertThatThrownBy(mojo::execute)
                 .isInstanceOf(MojoFailureException.class)
                 .hasMessageStartingWith("a claim is refuted by an executed run");
+        assertThat(log)
+                .contains("info:   replay:  " + script + " replay "
+                        + project.resolve("out/verify-MajorityVote-agreement.itf.json") + " --classpath "
+                        + project.resolve("classes"));
         assertThat(project.resolve("out/verify-MajorityVote-agreement.itf.json"))
                 .isNotEmptyFile();
     }

@@ -2,22 +2,27 @@ package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
+import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.ShellWords;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** Where the operator's own classes are. */
 public final class ClassPathOption {
-    private static final Pattern PLAIN = Pattern.compile("[\\w./:@%+,=-]+");
-
     @Option(
             names = "--classpath",
             paramLabel = "PATH",
             description = "Jars and folders of class files in which to look for a PROTOCOL named by its class.")
     String text;
+
+    /** For the Maven plugin, whose modules share one JVM and its system properties. */
+    @Option(names = "--launcher", hidden = true, description = "The word with which printed commands begin.")
+    String launcher;
 
     /**
      * The classes, Earshot's own included.
@@ -25,17 +30,16 @@ public final class ClassPathOption {
      * @throws InputException if there is nothing at a place that the option names
      */
     public ClassPath get(Console console) {
-        return text == null ? ClassPath.empty() : ClassPath.of(text, console);
+        return effective().map(path -> ClassPath.of(path, console)).orElseGet(ClassPath::empty);
     }
 
     /** The places that it names; none if it was not given. */
     public List<Path> places(Console console) {
         get(console);
-        return text == null
-                ? List.of()
-                : Stream.of(text.split(File.pathSeparator))
-                        .map(place -> console.resolve(Path.of(place)))
-                        .toList();
+        return effective().stream()
+                .flatMap(path -> Stream.of(path.split(File.pathSeparator)))
+                .map(place -> console.resolve(Path.of(place)))
+                .toList();
     }
 
     /** The option as it was given. */
@@ -45,10 +49,26 @@ public final class ClassPathOption {
 
     /** The command that replays a file, as typed into a shell. */
     public String replaying(Path file) {
-        return "./earshot replay " + quoted(file.toString()) + (text == null ? "" : " --classpath " + quoted(text));
+        String name = file.toString();
+        // else it would be read as an option
+        return command(List.of("replay", name.startsWith("-") ? "./" + name : name));
     }
 
-    private static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    /** The command with these arguments and this class path, as typed into a shell. */
+    public String command(List<String> arguments) {
+        return command(arguments, given());
+    }
+
+    String command(List<String> arguments, List<String> path) {
+        List<String> words = new ArrayList<>();
+        words.add(launcher != null ? launcher : Launcher.command().orElse("./earshot"));
+        words.addAll(arguments);
+        words.addAll(path);
+        return ShellWords.line(words);
+    }
+
+    /** The path as it was given, else that of the project whose script started the command. */
+    Optional<String> effective() {
+        return Optional.ofNullable(text).or(Launcher::classPath);
     }
 }

@@ -42,6 +42,12 @@ public final class GroupFileOptions {
                         places.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)), console);
     }
 
+    /** The command with these arguments and the classes of the group, as typed into a shell. */
+    public String command(Console console, GroupConfig group, List<String> arguments) {
+        String path = classes(console, group).toString();
+        return classPath.command(arguments, path.isEmpty() ? List.of() : List.of("--classpath", path));
+    }
+
     /** The algorithm with this name, or that of the file if the name is null. */
     public Protocol<?> protocol(Console console, GroupConfig group, String name) {
         String chosen = Optional.ofNullable(name)

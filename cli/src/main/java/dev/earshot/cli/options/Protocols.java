@@ -6,6 +6,8 @@ import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.ShellWords;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,7 +34,7 @@ public final class Protocols {
         Set<String> chosen = new LinkedHashSet<>();
         for (Entry entry : all ? Catalog.entries() : List.<Entry>of()) {
             // a simple name could mean another class of the path
-            chosen.add(path.text == null ? entry.name() : entry.type().getName());
+            chosen.add(path.effective().isEmpty() ? entry.name() : entry.type().getName());
         }
         chosen.addAll(names);
         if (chosen.isEmpty()) {
@@ -54,9 +56,14 @@ public final class Protocols {
                 .orElseThrow(() -> new InputException("unknown protocol '" + name + "'"
                         + Nearest.question(name, Catalog.names())
                         + (path.toString().isEmpty()
-                                ? "; see earshot list, or name a class of your own and say with --classpath where it is"
+                                ? "; see " + earshot()
+                                        + " list, or name a class of your own and say with --classpath where it is"
                                 : "; there is no such class on --classpath " + path
                                         + " either; give its full name, as in dev.you.Algorithm")));
+    }
+
+    private static String earshot() {
+        return ShellWords.quoted(Launcher.command().orElse("earshot"));
     }
 
     private static Optional<Class<?>> bySimpleName(String name, ClassPath path) {
@@ -144,7 +151,7 @@ public final class Protocols {
         for (Entry entry : Catalog.entries()) {
             if (entry.type() == type && entry.unproved().isPresent()) {
                 throw new InputException(entry.name() + " is explored and not proved: "
-                        + entry.unproved().get() + "; try earshot sample " + entry.name()
+                        + entry.unproved().get() + "; try " + earshot() + " sample " + entry.name()
                         + " --n 4, or explore it as docs/protocols/" + entry.name() + ".md shows");
             }
         }

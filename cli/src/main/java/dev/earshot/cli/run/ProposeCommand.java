@@ -142,7 +142,7 @@ public final class ProposeCommand extends Question {
                 return ran.disagreed(results.different);
             }
             return tally.failure()
-                    .map(ran::undefined)
+                    .map(failure -> ran.undefined(failure, arguments -> file.command(console, group, arguments)))
                     .orElseGet(() -> ran.unrefuted(Optional.empty(), Optional.empty()));
         } catch (IllegalArgumentException e) {
             throw new InputException(e.getMessage(), e);

@@ -28,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -101,14 +102,19 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                 summary(1));
     }
 
-    /** The code of a round threw; the run is not recorded up to there, as that round did not close. */
-    Answer undefined(ProcessFailure failure) {
+    /**
+     * The code of a round threw; the run is not recorded up to there, as that round did not close.
+     *
+     * @param command the command line for some arguments, with the algorithm's class path
+     */
+    Answer undefined(ProcessFailure failure, Function<List<String>, String> command) {
+        List<String> sample =
+                new ArrayList<>(List.of("sample", protocol.type().getName(), "--n", String.valueOf(inputs.size())));
+        protocol.parameters().forEach((name, value) -> sample.addAll(List.of("-P", name + "=" + value)));
         String claim = protocol.name() + "." + Violation.DEFINEDNESS;
         String text =
                 "REFUTED  " + claim + "   n=" + inputs.size() + ", in a run " + where + "\n  " + failure.getMessage()
-                        + "\n  sample may find a run that replay can show:  ./earshot sample "
-                        + protocol.type().getName()
-                        + " --n " + inputs.size() + "\n";
+                        + "\n  sample may find a run that replay can show:  " + command.apply(sample) + "\n";
         return new Answer(Exit.REFUTED, text, data(facts(), Optional.of(Refutation.data(failure))), summary(1));
     }
 

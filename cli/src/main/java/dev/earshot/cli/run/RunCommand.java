@@ -225,7 +225,7 @@ public final class RunCommand extends Question {
             return ran.refuted(refutation, kept, protocol.classPath.replaying(kept));
         }
         if (ran.tally().failure().isPresent()) {
-            return ran.undefined(ofAlgorithm(ran.tally().failure().get()));
+            return ran.undefined(ofAlgorithm(ran.tally().failure().get()), protocol.classPath::command);
         }
         if (options.file != null && trace.isPresent()) {
             Recordings.write(console, options.file, algorithm, trace.get());

@@ -6,6 +6,7 @@ import dev.earshot.specs.loading.ConstantPool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -62,6 +63,14 @@ public final class CodeIdentity {
     /** Where the class and the classes that it uses were loaded from. */
     static String origin(Class<?> type) {
         return ClassOrigin.of(type, KNOWN.get(type).classes());
+    }
+
+    /** The folders and jars of the class and of the classes that it uses: the class path that it needs beside Earshot. */
+    public static List<Path> places(Class<?> type) {
+        return KNOWN.get(type).classes().stream()
+                .flatMap(each -> ClassOrigin.location(each).stream())
+                .distinct()
+                .toList();
     }
 
     /** The hash of one of Earshot's own classes and the Earshot classes that it uses, without other libraries. */

@@ -1,15 +1,19 @@
 package dev.earshot.verifier.junit;
 
 import dev.earshot.specs.itf.ItfWriter;
+import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.ShellWords;
 import dev.earshot.verifier.report.Replays;
+import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.CodeSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -57,23 +61,22 @@ final class TraceFiles implements Replays {
         } catch (IOException e) {
             return Optional.of("not possible, since the run cannot be written to " + file + ": " + e);
         }
-        return Optional.of(
-                isOfClass
-                        ? "./earshot replay " + file + classPath()
-                        : "Trace.execute(protocol, ItfFile.read(Path.of(\"" + file
-                                + "\")).decode(protocol).schedule())");
+        return Optional.of(isOfClass ? commandLine(file) : expression(file));
     }
 
-    /** Where the protocol's class was loaded from, as an option. */
-    private String classPath() {
-        CodeSource source = protocol.type().getProtectionDomain().getCodeSource();
-        if (source == null || source.getLocation() == null) {
-            return "";
+    private String commandLine(Path file) {
+        List<String> words = new ArrayList<>(List.of(Launcher.ofBuild(Path.of("")), "replay", file.toString()));
+        List<String> places = CodeIdentity.places(protocol.type()).stream()
+                .map(Path::toString)
+                .toList();
+        if (!places.isEmpty()) {
+            words.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
         }
-        try {
-            return " --classpath " + Path.of(source.getLocation().toURI());
-        } catch (URISyntaxException | IllegalArgumentException e) {
-            return "";
-        }
+        return ShellWords.line(words);
+    }
+
+    private static String expression(Path file) {
+        String literal = file.toString().replace("\\", "\\\\").replace("\"", "\\\"");
+        return "Trace.execute(protocol, ItfFile.read(Path.of(\"" + literal + "\")).decode(protocol).schedule())";
     }
 }

@@ -182,7 +182,8 @@ class EarshotTest {
                 .orElseThrow();
 
         assertThat(command)
-                .isEqualTo("./earshot replay " + only(folder) + " --classpath "
+                .isEqualTo(Path.of("").toAbsolutePath().resolveSibling("earshot") + " replay " + only(folder)
+                        + " --classpath "
                         + Path.of(Decree.class
                                 .getProtectionDomain()
                                 .getCodeSource()
