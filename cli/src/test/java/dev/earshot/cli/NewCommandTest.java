@@ -2,17 +2,32 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.cli.project.FixtureRepository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NewCommandTest {
     @TempDir
     Path folder;
+
+    @BeforeEach
+    void name_the_repository() {
+        System.setProperty("earshot.repository", FixtureRepository.shared().toString());
+    }
+
+    @AfterEach
+    void forget_the_repository() {
+        System.clearProperty("earshot.repository");
+    }
 
     @Test
     void a_new_project_has_an_algorithm_whose_claims_are_all_proved() throws IOException {
@@ -28,13 +43,16 @@ class NewCommandTest {
         assertThat(verified.exit()).isZero();
     }
 
-    @Test
-    void no_template_leaves_a_gap() throws IOException {
-        Ran.in(folder, "new", "vote");
+    @ParameterizedTest
+    @CsvSource({"--name=Ballot, 12", "--from=EIGByz, 12", "--gradle, 14"})
+    void no_template_leaves_a_gap(String option, int count) throws IOException {
+        Ran.in(folder, "new", "vote", option);
 
         try (Stream<Path> files = Files.walk(folder.resolve("vote"))) {
-            List<Path> texts = files.filter(Files::isRegularFile).toList();
-            assertThat(texts).hasSize(6);
+            List<Path> texts = files.filter(Files::isRegularFile)
+                    .filter(file -> !file.toString().contains(".earshot/repository"))
+                    .toList();
+            assertThat(texts).hasSize(count);
             assertThat(texts)
                     .allSatisfy(file -> assertThat(file)
                             .content()
@@ -53,7 +71,7 @@ class NewCommandTest {
         assertThat(Ran.in(folder, "new", "full").err())
                 .isEqualTo(
                         "error: full has files in it, which are not to be mixed with a new project; name a folder that is"
-                                + " empty or not there yet\n");
+                                + " empty or not there yet, or give --add to put Earshot into that project\n");
         assertThat(Ran.in(folder, "new", "file").err())
                 .isEqualTo("error: file is a file; name a folder that is empty or not there yet\n");
         assertThat(folder.resolve("full/pom.xml")).content().isEqualTo("mine");

@@ -6,37 +6,46 @@ import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.protocols.Catalog;
+import dev.earshot.protocols.Entry;
+import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.launch.ShellWords;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Locale;
-import java.util.Map;
-import java.util.regex.Pattern;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** Makes a Maven project with an algorithm, its claims, a test that proves them, and a workflow. */
+/** Makes a project with an algorithm, its claims, a test that proves them, a workflow, and a copy of Earshot. */
 @picocli.CommandLine.Command(
         name = "new",
         description = {
-            "Make a Maven project in the folder DIR: an algorithm, its claims, a JUnit test that proves them, and a"
-                    + " workflow for GitHub.",
+            "Make a Maven or Gradle project in the folder DIR: an algorithm, its claims, a JUnit test that proves them,"
+                    + " a workflow for GitHub, and a copy of Earshot, so that it builds where none is installed.",
             "The folder must be empty, or not there yet."
         })
 public final class NewCommand implements Command {
-    private static final String PROTOCOL = "TwoThirdsVote";
-    /** The algorithm is the one that the tutorial ends with. */
-    private static final String SOURCE = "/tutorial/" + PROTOCOL + ".java";
-
-    private static final Pattern PACKAGE = Pattern.compile("[a-z][a-z0-9_]*(\\.[a-z][a-z0-9_]*)*");
-
     @Parameters(paramLabel = "DIR", description = "The folder of the project.")
     Path folder;
+
+    @Option(
+            names = "--from",
+            paramLabel = "PROTOCOL",
+            description =
+                    "Start from a copy of this algorithm of the catalogue (default: the tutorial's TwoThirdsVote).")
+    String from;
+
+    @Option(
+            names = "--name",
+            paramLabel = "CLASS",
+            description = "The name of the algorithm's class (default with --from: My and the original's name).")
+    String className;
 
     @Option(
             names = "--package",
@@ -45,114 +54,112 @@ public final class NewCommand implements Command {
             description = "The Java package of the algorithm (default: org.example).")
     String packageName;
 
+    @Option(names = "--gradle", description = "Build with Gradle and not with Maven.")
+    boolean gradle;
+
+    @Option(
+            names = {"--add", "--upgrade"},
+            description = "Put this Earshot into the existing project in DIR, in place of any other, and print what its"
+                    + " build lacks.")
+    boolean existing;
+
+    @Spec
+    CommandSpec spec;
+
     @Mixin
     Help help;
 
     @Override
     public Exit run(Console console) {
-        if (!PACKAGE.matcher(packageName).matches()) {
-            throw new InputException("--package is '" + packageName
-                    + "', which is no name of a package; write words of small letters with dots between them, as in"
-                    + " org.example");
+        ProjectFolder project = new ProjectFolder(console.resolve(folder).normalize(), folder);
+        try {
+            console.out().print(existing ? upgrade(project, console) : create(project, console));
+        } catch (IOException e) {
+            throw Recordings.unwritable("the project", folder, e, "DIR");
         }
-        Path root = console.resolve(folder).normalize();
-        refuseFull(root);
-        files(root).forEach((file, text) -> write(root.resolve(file), text));
-        console.out()
-                .print("MADE " + folder + "\n"
-                        + "  algorithm  " + folder.resolve(source("main", PROTOCOL)) + "\n"
-                        + "  test       " + folder.resolve(source("test", PROTOCOL + "Test")) + "\n"
-                        + "  next:      mvn -DskipTests install   in the clone of Earshot, once\n"
-                        + "             mvn verify                in " + folder + "\n"
-                        + "  on GitHub: the workflow needs Earshot as a submodule in the folder earshot\n");
         console.out().flush();
         return Exit.HOLDS;
     }
 
-    private void refuseFull(Path root) {
-        if (!Files.exists(root)) {
-            return;
+    private String create(ProjectFolder project, Console console) throws IOException {
+        project.requireEmpty();
+        Artifacts artifacts = Artifacts.find(console);
+        Starter starter = starter(artifacts);
+        BuildTool tool = gradle ? BuildTool.GRADLE : BuildTool.MAVEN;
+        project.create(tool, starter, artifacts);
+        JavaNames names = starter.names();
+        List<String> next = Stream.of(enter(project, console), tool.command, "./earshot " + starter.check())
+                .filter(command -> !command.isEmpty())
+                .toList();
+        return "MADE " + folder + "\n"
+                + "  algorithm  " + folder.resolve(names.file("main", names.className())) + "\n"
+                + "  test       " + folder.resolve(names.file("test", names.className() + "Test")) + "\n"
+                + starter.unproved()
+                        .map(reason -> "             samples the claims; the original has no proof: " + reason + "\n")
+                        .orElse("")
+                + "  Earshot    " + folder.resolve(".earshot") + ", version " + Templates.version()
+                + "; commit it too\n"
+                + "  next:      " + String.join("\n             ", next) + "\n";
+    }
+
+    /** The command that changes into the project's folder; empty if that is the working directory. */
+    private String enter(ProjectFolder project, Console console) {
+        if (project.root().equals(console.directory().normalize())) {
+            return "";
         }
-        if (!Files.isDirectory(root)) {
-            throw new InputException(folder + " is a file; name a folder that is empty or not there yet");
+        // a shell expands no ~ in quotes, and cd reads a leading - as an option
+        boolean plain = !folder.toString().startsWith("~") && !folder.toString().startsWith("-");
+        return "cd " + ShellWords.quoted((plain ? folder : project.root()).toString());
+    }
+
+    private Starter starter(Artifacts artifacts) {
+        if (from == null) {
+            return Starter.ofTutorial(
+                    new JavaNames(packageName, Objects.requireNonNullElse(className, Starter.TUTORIAL)));
         }
-        try (Stream<Path> files = Files.list(root)) {
-            if (files.findAny().isPresent()) {
-                throw new InputException(
-                        folder + " has files in it, which are not to be mixed with a new project; name a"
-                                + " folder that is empty or not there yet");
+        Entry entry = Catalog.find(from)
+                .orElseThrow(() -> new InputException("--from is '" + from + "', which is not in the catalogue"
+                        + Nearest.question(from, Catalog.names()) + "; see "
+                        + ShellWords.quoted(Launcher.command().orElse("earshot")) + " list"));
+        return Starter.of(
+                entry,
+                new JavaNames(packageName, Objects.requireNonNullElse(className, "My" + entry.name())),
+                artifacts);
+    }
+
+    private String upgrade(ProjectFolder project, Console console) throws IOException {
+        for (String option : List.of("--from", "--name", "--package")) {
+            if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+                throw new InputException(option + " is for a new project, and --add or --upgrade writes no algorithm;"
+                        + " leave out one of them");
             }
-        } catch (IOException e) {
-            throw new InputException(folder + " cannot be read: " + e.getMessage(), e);
         }
-    }
-
-    /** The texts of the files, by their paths in the project. */
-    private Map<String, String> files(Path root) {
-        String name = root.getFileName().toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9._-]", "-");
-        Map<String, String> values = Map.of(
-                "package",
-                packageName,
-                "folder",
-                packageName.replace('.', '/'),
-                "artifact",
-                name,
-                "protocol",
-                PROTOCOL,
-                "target",
-                root.resolve("target/classes").toString(),
-                "version",
-                version());
-        Map<String, String> files = new LinkedHashMap<>();
-        files.put("pom.xml", filled("pom.xml", values));
-        files.put("README.md", filled("README.md", values));
-        files.put(".gitignore", filled("gitignore", values));
-        files.put(".github/workflows/verify.yml", filled("verify.yml", values));
-        files.put(source("main", PROTOCOL), algorithm());
-        files.put(source("test", PROTOCOL + "Test"), filled("ProtocolTest.java", values));
-        return files;
-    }
-
-    private String source(String kind, String type) {
-        return "src/" + kind + "/java/" + packageName.replace('.', '/') + "/" + type + ".java";
-    }
-
-    /** The algorithm without the marks by which documents quote it. */
-    private String algorithm() {
-        return resource(SOURCE)
-                .replaceAll("(?m)^ *// (end)?region.*\\R", "")
-                .replaceFirst("(?m)^package tutorial;", "package " + packageName + ";");
-    }
-
-    private static String filled(String template, Map<String, String> values) {
-        String text = resource(template);
-        for (Map.Entry<String, String> value : values.entrySet()) {
-            text = text.replace("@" + value.getKey() + "@", value.getValue());
+        BuildTool tool = gradle || !project.isBuiltBy(BuildTool.MAVEN) ? BuildTool.GRADLE : BuildTool.MAVEN;
+        if (!project.isBuiltBy(tool)) {
+            throw new InputException(folder + " has no " + (gradle ? "" : "pom.xml and no ")
+                    + "build file of Gradle; name the root folder of a project, or leave out --add or --upgrade to make"
+                    + " a new one");
         }
-        return text;
-    }
-
-    private static String version() {
-        return resource("version").strip();
-    }
-
-    private static String resource(String name) {
-        try (InputStream stream = NewCommand.class.getResourceAsStream(name)) {
-            if (stream == null) {
-                throw new AssertionError("there is no resource " + name);
-            }
-            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new AssertionError("the resource " + name + " cannot be read", e);
+        ProjectFolder.Upgrade done = project.upgrade(tool, Artifacts.find(console));
+        StringBuilder text = new StringBuilder("PUT Earshot " + Templates.version() + " into " + folder
+                + done.former().map(version -> ", which had " + version).orElse("") + "\n"
+                + "  written    .earshot, earshot; commit them\n");
+        if (!done.edited().isEmpty()) {
+            text.append("  edited     " + String.join(", ", done.edited()) + "\n");
         }
+        String buildFile = tool == BuildTool.MAVEN ? "pom.xml" : "the build script";
+        if (!done.hasRepository()) {
+            text.append(advice(buildFile, tool.repositories()));
+        }
+        if (done.former().isEmpty()) {
+            text.append(advice(
+                            tool == BuildTool.MAVEN ? "<properties> in pom.xml" : tool.versionFile, tool.versionLine()))
+                    .append(advice(buildFile, tool.dependencies(false)));
+        }
+        return text.toString();
     }
 
-    private static void write(Path file, String text) {
-        try {
-            Files.createDirectories(file.getParent());
-            Files.writeString(file, text);
-        } catch (IOException e) {
-            throw Recordings.unwritable("the project", file, e, "DIR");
-        }
+    private static String advice(String place, String lines) {
+        return "\nAdd to " + place + ":\n\n" + Templates.indented(lines, 2);
     }
 }

@@ -11,38 +11,17 @@
     <earshot.version>@version@</earshot.version>
   </properties>
 
-  <dependencyManagement>
-    <dependencies>
-      <!-- the versions with which Earshot was tested -->
-      <dependency>
-        <groupId>dev.earshot</groupId>
-        <artifactId>earshot</artifactId>
-        <version>${earshot.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
+  @repositories@
 
-  <dependencies>
-    <dependency>
-      <groupId>dev.earshot</groupId>
-      <artifactId>earshot-specs</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.earshot</groupId>
-      <artifactId>earshot-verifier</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
+  @dependencies@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <version>3.5.0</version>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
@@ -52,6 +31,21 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
+        <configuration>
+          <!-- Z3 is native code -->
+          <argLine>--enable-native-access=ALL-UNNAMED</argLine>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <version>3.5.1</version>
+      </plugin>
+      <!-- for mvn compile earshot:verify, which writes target/earshot/earshot.html -->
+      <plugin>
+        <groupId>dev.earshot</groupId>
+        <artifactId>earshot-maven-plugin</artifactId>
+        <version>${earshot.version}</version>
       </plugin>
     </plugins>
   </build>

@@ -1,0 +1,135 @@
+package dev.earshot.cli.project;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/** What differs between a Maven project and a Gradle project. */
+@NullMarked
+enum BuildTool {
+    MAVEN("maven/", ".xml", "mvn verify", "Maven 3.8.7 or newer", "pom.xml", "<earshot\\.version>\\s*"),
+    GRADLE(
+            "gradle/",
+            ".kts",
+            "gradle build",
+            "Gradle 8.2 or newer",
+            "gradle.properties",
+            "(?m)^[ \\t]*earshotVersion[ \\t]*[=:][ \\t]*");
+
+    private final String templates;
+    private final String suffix;
+    /** The command that builds and tests a project. */
+    final String command;
+
+    final String requirement;
+    /** The file that states Earshot's version. */
+    final String versionFile;
+    /** Matches that statement; its only group is the version. */
+    final Pattern version;
+
+    BuildTool(
+            String templates,
+            String suffix,
+            String command,
+            String requirement,
+            String versionFile,
+            String beforeVersion) {
+        this.templates = templates;
+        this.suffix = suffix;
+        this.command = command;
+        this.requirement = requirement;
+        this.versionFile = versionFile;
+        this.version = Pattern.compile(beforeVersion + "([0-9][\\w.-]*)");
+    }
+
+    /** The files of which the root of a project has at least one. */
+    List<String> buildFiles() {
+        return switch (this) {
+            case MAVEN -> List.of("pom.xml");
+            case GRADLE -> List.of("settings.gradle.kts", "settings.gradle", "build.gradle.kts", "build.gradle");
+        };
+    }
+
+    /** The statement of this Earshot's version. */
+    String versionLine() {
+        return switch (this) {
+            case MAVEN -> "<earshot.version>" + Templates.version() + "</earshot.version>";
+            case GRADLE -> "earshotVersion=" + Templates.version();
+        };
+    }
+
+    /** The part of a build file that declares the project's repository. */
+    String repositories() {
+        return Templates.text(templates + "repositories" + suffix);
+    }
+
+    /** The part of a build file that declares the dependencies of an algorithm and its test. */
+    String dependencies(boolean withCatalogue) {
+        String catalogue = switch (this) {
+            case MAVEN -> """
+                    <dependency>
+                      <groupId>dev.earshot</groupId>
+                      <artifactId>earshot-protocols</artifactId>
+                    </dependency>
+                    """;
+            case GRADLE -> "implementation(\"dev.earshot:earshot-protocols\")";
+        };
+        return Templates.filled(
+                templates + "dependencies" + suffix, Map.of("catalogue", withCatalogue ? catalogue : ""));
+    }
+
+    /** The build files of a new project, its workflow and what git ignores. */
+    Map<String, String> project(String artifact, Starter starter) {
+        Map<String, String> values = Map.of(
+                "package", starter.names().packageName(),
+                "artifact", artifact,
+                "version", Templates.version(),
+                "repositories", repositories(),
+                "dependencies", dependencies(starter.usesCatalogue()),
+                "steps", Templates.text(templates + "steps.yml"));
+        Map<String, String> files = new LinkedHashMap<>();
+        files.put(".gitignore", Templates.text(templates + "gitignore"));
+        files.put(".github/workflows/verify.yml", Templates.filled("verify.yml", values));
+        switch (this) {
+            case MAVEN -> files.put("pom.xml", Templates.filled("maven/pom.xml", values));
+            case GRADLE -> {
+                files.put("settings.gradle.kts", Templates.filled("gradle/settings.gradle.kts", values));
+                files.put("build.gradle.kts", Templates.filled("gradle/build.gradle.kts", values));
+                files.put(versionFile, versionLine() + "\n");
+            }
+        }
+        return files;
+    }
+
+    /** The files of the small build that resolves the script's class path. */
+    Map<String, String> launcherBuild() {
+        String build = Templates.filled(templates + "launcher" + suffix, Map.of("version", Templates.version()));
+        return switch (this) {
+            case MAVEN -> Map.of("pom.xml", build);
+            case GRADLE ->
+                Map.of("build.gradle.kts", build, "settings.gradle.kts", "rootProject.name = \"launcher\"\n");
+        };
+    }
+
+    /** The project's script {@code earshot}. */
+    String script() {
+        return Templates.filled(
+                "earshot.sh",
+                switch (this) {
+                    case MAVEN ->
+                        Map.of(
+                                "tool", "mvn",
+                                "classes", "target/classes",
+                                "resolve", "-B -q -f .earshot/pom.xml dependency:build-classpath",
+                                "compile", "-B -q compile");
+                    case GRADLE ->
+                        Map.of(
+                                "tool", "gradle",
+                                "classes", "build/classes/java/main",
+                                "resolve", "-q -p .earshot classpath",
+                                "compile", "-q classes");
+                });
+    }
+}

@@ -1,0 +1,190 @@
+package dev.earshot.cli.project;
+
+import dev.earshot.cli.console.InputException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The folder of a project that carries Earshot with it.
+ *
+ * @param root its absolute path
+ * @param shown its path as the user wrote it
+ */
+@NullMarked
+record ProjectFolder(Path root, Path shown) {
+    private static final String HOME = ".earshot";
+    private static final String REPOSITORY = HOME + "/repository";
+    private static final String SCRIPT = "earshot";
+    private static final String SCRIPT_MARK = "# Written by earshot new;";
+    private static final int LARGEST_FILE = 16 << 20;
+
+    /** Maven 3.9 reads this repository whatever mirrors its settings have, and does not cache its jars. */
+    private static final String TAIL = "-Dmaven.repo.local.tail=";
+
+    /**
+     * What {@link #upgrade} did.
+     *
+     * @param former the version that the build stated, if it stated one
+     * @param edited the project's own files that were changed or made
+     */
+    record Upgrade(Optional<String> former, List<String> edited, boolean hasRepository) {}
+
+    /** Makes a project in a folder that {@link #requireEmpty} accepts. */
+    void create(BuildTool tool, Starter starter, Artifacts artifacts) throws IOException {
+        Transaction files = new Transaction(root);
+        String artifact = artifact(starter);
+        tool.project(artifact, starter).forEach(files::write);
+        starter.sources().forEach(files::write);
+        files.write("README.md", readme(tool, artifact, starter));
+        vendor(files, tool, artifacts);
+        files.commit();
+    }
+
+    /** Refuses a folder that holds anything but a git repository. */
+    void requireEmpty() throws IOException {
+        if (!Files.exists(root, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        if (!Files.isDirectory(root)) {
+            throw new InputException(shown + " is a file; name a folder that is empty or not there yet");
+        }
+        try (Stream<Path> files = Files.list(root)) {
+            if (files.anyMatch(file -> !file.endsWith(".git"))) {
+                throw new InputException(
+                        shown + " has files in it, which are not to be mixed with a new project; name a"
+                                + " folder that is empty or not there yet"
+                                + (Stream.of(BuildTool.values()).anyMatch(this::isBuiltBy)
+                                        ? ", or give --add to put Earshot into that project"
+                                        : ""));
+            }
+        }
+    }
+
+    boolean isBuiltBy(BuildTool tool) {
+        return tool.buildFiles().stream().anyMatch(file -> Files.isRegularFile(root.resolve(file)));
+    }
+
+    /**
+     * Puts this Earshot into an existing project, in place of the one that it has.
+     *
+     * @throws InputException if a file that is not Earshot's is in the way
+     */
+    Upgrade upgrade(BuildTool tool, Artifacts artifacts) throws IOException {
+        if (Files.exists(root.resolve(SCRIPT), LinkOption.NOFOLLOW_LINKS)
+                && !text(SCRIPT).contains(SCRIPT_MARK)) {
+            throw new InputException(shown.resolve(SCRIPT) + " is in the way of the script of that name; move it away,"
+                    + " or remove it with git rm if it is Earshot as a submodule");
+        }
+        if (Files.exists(root.resolve(HOME), LinkOption.NOFOLLOW_LINKS)
+                && !Files.isDirectory(root.resolve(REPOSITORY + "/dev/earshot"))) {
+            throw new InputException(shown.resolve(HOME)
+                    + " is in the way: it has no repository of Earshot, and would be replaced; move it away");
+        }
+        Transaction files = new Transaction(root);
+        List<String> edited = vendor(files, tool, artifacts);
+        Matcher stated = tool.version.matcher(text(tool.versionFile));
+        Optional<String> former = stated.find() ? Optional.of(stated.group(1)) : Optional.empty();
+        String updated = stated.replaceAll(each -> Matcher.quoteReplacement(
+                each.group().substring(0, each.start(1) - each.start()) + Templates.version()));
+        if (!updated.equals(text(tool.versionFile))) {
+            files.write(tool.versionFile, updated.getBytes(StandardCharsets.ISO_8859_1));
+            edited.add(tool.versionFile);
+        }
+        boolean hasRepository = false;
+        for (String file : tool.buildFiles()) {
+            hasRepository |= text(file).contains(REPOSITORY);
+        }
+        files.commit();
+        return new Upgrade(former, edited, hasRepository);
+    }
+
+    /** Adds the repository and the script, and returns the other files that get a line for them. */
+    private List<String> vendor(Transaction files, BuildTool tool, Artifacts artifacts) throws IOException {
+        files.replace(HOME);
+        artifacts.files().forEach((file, content) -> files.write(REPOSITORY + "/" + file, content));
+        tool.launcherBuild().forEach((file, text) -> files.write(HOME + "/" + file, text));
+        files.write(HOME + "/.gitignore", Templates.text("earshot.gitignore"));
+        files.write(HOME + "/.gitattributes", Templates.text("earshot.gitattributes"));
+        files.writeScript(SCRIPT, tool.script());
+        List<String> edited = new ArrayList<>();
+        append(files, ".gitattributes", "/" + SCRIPT + " ", "text eol=lf", edited);
+        if (tool == BuildTool.MAVEN) {
+            // the folder .mvn also marks the root, by which the pom finds the repository from any module
+            append(files, ".mvn/maven.config", TAIL, "${session.rootDirectory}/" + REPOSITORY, edited);
+        }
+        return edited;
+    }
+
+    /** Appends a line of a key and a value to a file that does not have the key. */
+    private void append(Transaction files, String file, String key, String value, List<String> edited)
+            throws IOException {
+        if (Files.isDirectory(root.resolve(file))) {
+            throw new InputException(shown.resolve(file) + " is a folder, where a file is to get a line; move it away");
+        }
+        String old = text(file);
+        if (!old.contains(key)) {
+            String gap = old.isEmpty() || old.endsWith("\n") ? "" : "\n";
+            files.write(file, (old + gap + key + value + "\n").getBytes(StandardCharsets.ISO_8859_1));
+            edited.add(file);
+        }
+    }
+
+    /** One character for each byte, so that a file keeps its encoding; empty if there is no such file. */
+    private String text(String file) throws IOException {
+        Path path = root.resolve(file);
+        if (!Files.isRegularFile(path)) {
+            return "";
+        }
+        if (Files.size(path) > LARGEST_FILE) {
+            throw new InputException(shown.resolve(file) + " is larger than 16 MiB, which is more than is read of a"
+                    + " project's file; move it away");
+        }
+        return Files.readString(path, StandardCharsets.ISO_8859_1);
+    }
+
+    /** The folder's name as far as Maven and Gradle allow it, else the algorithm's. */
+    private String artifact(Starter starter) {
+        String name = String.valueOf(root.getFileName())
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^a-z0-9._-]", "-")
+                .replaceAll("^[.-]+|[.-]+$", "");
+        return name.isEmpty() ? starter.names().className().toLowerCase(Locale.ROOT) : name;
+    }
+
+    private static String readme(BuildTool tool, String artifact, Starter starter) {
+        String strength = starter.unproved()
+                .map(reason -> "The build checks them on random runs, which proves nothing. The original has no proof: "
+                        + reason + ".")
+                .orElse("The build proves them for every number of processes.");
+        return Templates.filled(
+                "README.md",
+                Map.of(
+                        "artifact",
+                        artifact,
+                        "folder",
+                        starter.names().folder(),
+                        "protocol",
+                        starter.names().className(),
+                        "strength",
+                        strength,
+                        "build",
+                        tool.command,
+                        "needs",
+                        tool.requirement,
+                        "check",
+                        starter.check(),
+                        "group",
+                        starter.group()));
+    }
+}

@@ -1,0 +1,24 @@
+import org.gradle.api.tasks.testing.logging.TestExceptionFormat
+
+plugins {
+    java
+}
+
+group = "@package@"
+version = "0.1.0-SNAPSHOT"
+
+@dependencies@
+
+tasks.withType<JavaCompile>().configureEach {
+    options.release = 17
+    options.encoding = "UTF-8"
+}
+
+tasks.test {
+    useJUnitPlatform()
+    maxHeapSize = "2g"
+    // Z3 is native code
+    jvmArgs("--enable-native-access=ALL-UNNAMED")
+    // the message of a failure has the counterexample and the command that replays it
+    testLogging.exceptionFormat = TestExceptionFormat.FULL
+}

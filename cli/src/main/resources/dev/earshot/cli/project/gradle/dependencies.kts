@@ -1,0 +1,9 @@
+dependencies {
+    // the versions with which Earshot was tested
+    implementation(platform("dev.earshot:earshot:${property("earshotVersion")}"))
+    implementation("dev.earshot:earshot-specs")
+    @catalogue@
+    testImplementation("dev.earshot:earshot-verifier")
+    testImplementation("org.junit.jupiter:junit-jupiter")
+    testRuntimeOnly("org.junit.platform:junit-platform-launcher")
+}

@@ -1,0 +1,5 @@
+rootProject.name = "@artifact@"
+
+dependencyResolutionManagement {
+    @repositories@
+}

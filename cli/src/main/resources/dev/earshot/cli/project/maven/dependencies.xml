@@ -1,0 +1,30 @@
+<dependencyManagement>
+  <dependencies>
+    <!-- the versions with which Earshot was tested -->
+    <dependency>
+      <groupId>dev.earshot</groupId>
+      <artifactId>earshot</artifactId>
+      <version>${earshot.version}</version>
+      <type>pom</type>
+      <scope>import</scope>
+    </dependency>
+  </dependencies>
+</dependencyManagement>
+
+<dependencies>
+  <dependency>
+    <groupId>dev.earshot</groupId>
+    <artifactId>earshot-specs</artifactId>
+  </dependency>
+  @catalogue@
+  <dependency>
+    <groupId>dev.earshot</groupId>
+    <artifactId>earshot-verifier</artifactId>
+    <scope>test</scope>
+  </dependency>
+  <dependency>
+    <groupId>org.junit.jupiter</groupId>
+    <artifactId>junit-jupiter</artifactId>
+    <scope>test</scope>
+  </dependency>
+</dependencies>

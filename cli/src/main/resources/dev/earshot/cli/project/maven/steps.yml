@@ -1,0 +1,2 @@
+    cache: maven
+- run: mvn -B verify

@@ -1,0 +1,54 @@
+package dev.earshot.cli.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TransactionTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void whichever_rename_fails_the_folder_is_as_before(int failing) throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve("jars")).resolve("old"), "old");
+        Files.writeString(folder.resolve("pom"), "old");
+        Transaction files = new Transaction(folder);
+        files.replace("jars");
+        files.write("jars/new", "new");
+        files.write("pom", "new");
+        files.write("config/new", "new");
+        AtomicInteger renames = new AtomicInteger();
+
+        assertThatThrownBy(() -> files.commit((from, to) -> {
+                    if (renames.incrementAndGet() == failing) {
+                        throw new IOException("planted");
+                    }
+                    Files.move(from, to);
+                }))
+                .hasMessage("planted");
+
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("jars", "pom");
+        assertThat(folder.resolve("jars").toFile().list()).containsExactly("old");
+        assertThat(folder.resolve("pom")).hasContent("old");
+    }
+
+    @Test
+    void a_file_that_cannot_be_written_leaves_no_folder() {
+        Transaction files = new Transaction(folder.resolve("a/b"));
+        files.write("first", "text");
+        files.write("x".repeat(300), "text");
+
+        assertThatThrownBy(files::commit).isInstanceOf(IOException.class);
+
+        assertThat(folder).isEmptyDirectory();
+    }
+}
