@@ -12,7 +12,11 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +26,8 @@ import java.util.Set;
  * Guesses values for the variables of an existential goal.
  *
  * <p>First the values that hypotheses already speak of, then other constants, then what functions yield for the
- * processes at hand, functions of the state after the round and mailbox results first.
+ * processes at hand, functions of the state after the round and mailbox results first. Integers of all meanings share
+ * one sort, so those that are never compared with the variable, as the phase is not with a vote, come last.
  */
 final class Witnesses {
     private static final int PER_VARIABLE = 14;
@@ -33,6 +38,8 @@ final class Witnesses {
     private final ProofContext known;
     private final Set<Term> ground = new LinkedHashSet<>();
     private final Set<Function> functions = new LinkedHashSet<>();
+    /** For each comparison of integers, the functions and variables whose values it compares. */
+    private final List<Set<Object>> comparisons = new ArrayList<>();
 
     Witnesses(ProofContext known, Bind goal) {
         this.goal = goal;
@@ -47,7 +54,45 @@ final class Witnesses {
             if (part.free().isEmpty() && part instanceof Apply apply && isGuess(apply)) {
                 ground.add(part);
             }
+            if (part instanceof Apply apply
+                    && (apply.is(Operator.EQ) || apply.is(Operator.LT) || apply.is(Operator.LE))
+                    && apply.argument(0).sort() == Sort.INT) {
+                comparisons.add(sources(apply.arguments()));
+            }
         });
+    }
+
+    /** The functions and variables that the integers among these terms are computed from, apart from conditions. */
+    private static Set<Object> sources(List<Term> terms) {
+        Set<Object> sources = new HashSet<>();
+        Set<Term> seen = new HashSet<>();
+        Deque<Term> open = new ArrayDeque<>(terms);
+        while (!open.isEmpty()) {
+            Term term = open.pop();
+            if (term.sort() != Sort.INT || !seen.add(term)) {
+                continue;
+            }
+            if (term instanceof Apply apply && apply.symbol() instanceof Operator) {
+                open.addAll(apply.arguments());
+            } else if (term instanceof Apply apply) {
+                sources.add(apply.symbol());
+            } else if (term instanceof Var) {
+                sources.add(term);
+            }
+        }
+        return sources;
+    }
+
+    /** What the variable is compared with, directly or through other comparisons. */
+    private Set<Object> comparedWith(Var variable) {
+        Set<Object> compared = new HashSet<>(Set.of(variable));
+        for (boolean grew = true; grew; ) {
+            grew = false;
+            for (Set<Object> comparison : comparisons) {
+                grew |= !Collections.disjoint(compared, comparison) && compared.addAll(comparison);
+            }
+        }
+        return compared;
     }
 
     /** Constants and sums of constants; nothing that depends on n or on a count. */
@@ -69,7 +114,7 @@ final class Witnesses {
     List<List<Term>> tuples() {
         List<List<Term>> candidates = new ArrayList<>();
         for (Var variable : goal.variables()) {
-            candidates.add(candidates(variable.sort()));
+            candidates.add(candidates(variable));
         }
         List<int[]> positions = new ArrayList<>();
         positions(candidates, 0, new int[candidates.size()], positions);
@@ -104,7 +149,8 @@ final class Witnesses {
         return sum;
     }
 
-    private List<Term> candidates(Sort sort) {
+    private List<Term> candidates(Var variable) {
+        Sort sort = variable.sort();
         Set<Term> candidates = new LinkedHashSet<>();
         ground.stream()
                 .filter(term -> term.sort().equals(sort) && hasRole(term, Role.SKOLEM))
@@ -119,6 +165,10 @@ final class Witnesses {
             candidates.add(Literal.FALSE);
         }
         List<Term> all = new ArrayList<>(candidates);
+        if (sort == Sort.INT) {
+            Set<Object> compared = comparedWith(variable);
+            all.sort(Comparator.comparing(term -> Collections.disjoint(compared, sources(List.of(term)))));
+        }
         return all.subList(0, Math.min(PER_VARIABLE, all.size()));
     }
 
