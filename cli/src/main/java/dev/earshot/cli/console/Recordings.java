@@ -13,7 +13,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The files that runs are kept in. */
 public final class Recordings {
@@ -22,6 +25,23 @@ public final class Recordings {
     /** The default file name for a run that breaks a claim. It names the command, since each finds a run of its own. */
     public static String fileName(String command, String protocol, String claim) {
         return command + "-" + protocol + "-" + claim.replaceAll("[^A-Za-z0-9]+", "-") + ".itf.json";
+    }
+
+    /**
+     * The file itself, unless it is missing and a command has kept a run under its name with the command in front. Then
+     * it is the latest such file, and stderr says so.
+     */
+    public static Path locate(Console console, Path file) {
+        if (file.getFileName() == null || !Files.notExists(console.resolve(file))) {
+            return file;
+        }
+        Optional<Path> kept = Stream.of("verify", "explore", "sample", "run", "simulate")
+                .map(command -> file.resolveSibling(command + "-" + file.getFileName()))
+                .filter(other -> Files.isRegularFile(console.resolve(other)))
+                .max(Comparator.comparingLong(
+                        other -> console.resolve(other).toFile().lastModified()));
+        kept.ifPresent(other -> console.err().println("note: there is no '" + file + "'; '" + other + "' is taken"));
+        return kept.orElse(file);
     }
 
     /**

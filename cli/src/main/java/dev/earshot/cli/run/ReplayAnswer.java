@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
  * @param trace the run in lock-step
  * @param onAkka how the run on Akka differs from it; empty if it does not, or was not asked for
  * @param fromRecord how the run in lock-step differs from what was recorded
+ * @param migration how the recorded states were adapted before they were compared
  */
 record ReplayAnswer<P extends RoundProcess<?, ?>>(
         Protocol<P> protocol,
@@ -31,7 +32,8 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         ReplayCommand.Place place,
         Trace trace,
         Optional<String> onAkka,
-        Optional<String> fromRecord) {
+        Optional<String> fromRecord,
+        Optional<String> migration) {
     Answer answer() {
         boolean refuted = refutation().map(Refutation::isFromInitialState).orElse(false);
         boolean open = refutation().isPresent() || fromRecord.isPresent() || onAkka.isPresent();
@@ -65,6 +67,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
                 .append('\n'));
         fromRecord.ifPresent(it ->
                 text.append("  differs from what was recorded: ").append(it).append('\n'));
+        migration.ifPresent(it -> text.append("  note: ").append(it).append('\n'));
         return text.toString();
     }
 
@@ -102,6 +105,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         data.put("takenUp", trace.schedule().start().map(Moment::round).orElse(null));
         data.put("table", table.lines().toList());
         data.put("difference", onAkka.or(() -> fromRecord).orElse(null));
+        migration.ifPresent(it -> data.put("migration", it));
         data.put("refutation", refutation().map(Refutation::data).orElse(null));
         return data;
     }

@@ -78,6 +78,7 @@ public final class ReplayCommand extends Question {
 
     @Override
     protected Answer answer(Console console) throws InterruptedException {
+        file = Recordings.locate(console, file);
         ItfFile recorded = Recordings.read(console, file);
         try {
             new OptionValues.ProcessCount().convert(Integer.toString(recorded.n()));
@@ -91,10 +92,11 @@ public final class ReplayCommand extends Question {
                         + (path.toString().isEmpty() ? "" : " and not on --classpath " + path)
                         + "; say with --classpath where it is"));
         Protocol<?> protocol = Protocols.make(type, recorded.parameters(), recorded.n());
-        return replayed(console, protocol, recorded.decode(protocol));
+        return replayed(console, protocol, recorded.decode(protocol), recorded.migration(protocol));
     }
 
-    private <P extends RoundProcess<?, ?>> Answer replayed(Console console, Protocol<P> protocol, Recording recording)
+    private <P extends RoundProcess<?, ?>> Answer replayed(
+            Console console, Protocol<P> protocol, Recording recording, Optional<String> migration)
             throws InterruptedException {
         Trace trace = executed(protocol, recording);
         if (picture != null) {
@@ -104,7 +106,8 @@ public final class ReplayCommand extends Question {
             Recordings.writeTagged(console, tagged, protocol, trace);
         }
         Optional<String> onAkka = place == Place.AKKA ? differenceOnAkka(protocol, trace) : Optional.empty();
-        return new ReplayAnswer<>(protocol, file, place, trace, onAkka, recording.firstDifference(trace)).answer();
+        return new ReplayAnswer<>(protocol, file, place, trace, onAkka, recording.firstDifference(trace), migration)
+                .answer();
     }
 
     private Optional<String> differenceOnAkka(Protocol<?> protocol, Trace trace) throws InterruptedException {

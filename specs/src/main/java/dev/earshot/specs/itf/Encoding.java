@@ -57,7 +57,7 @@ final class Encoding {
         return tagged("None", Json.record("#tup", Json.array(List.of())));
     }
 
-    private static Json tagged(String tag, Json value) {
+    static Json tagged(String tag, Json value) {
         Map<String, Json> members = new LinkedHashMap<>();
         members.put("tag", Json.text(tag));
         members.put("value", value);

@@ -46,6 +46,8 @@ public final class ItfFile {
     private final int first;
     private final Optional<String> violation;
     private final RecordedStates states;
+    /** Only the first release wrote traces without the types of the variables. */
+    private final boolean untyped;
 
     /** Reads the text twice, since the states may come before what is needed to read them. */
     private ItfFile(String name, TraceText text) throws IOException {
@@ -68,6 +70,7 @@ public final class ItfFile {
                     "version " + version.kind() + " of the format is unknown; this Earshot reads versions "
                             + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_TAGS);
         }
+        this.untyped = written == ItfWriter.VERSION && !meta.members().containsKey("varTypes");
         this.protocol = expect.string(expect.member(replay, "protocol"), "the name of a class");
         this.parameters = parameters(expect.member(replay, "parameters"));
         Json given = expect.member(replay, "inputs");
@@ -219,7 +222,16 @@ public final class ItfFile {
         Optional<Moment> moment = start.map(it -> moment(it, algorithm));
         Schedule schedule =
                 new Schedule(protocol, parameters, values, coordinators, coins, transmitted(algorithm), moment);
-        return new Recording(schedule, violation, states.fields(), states.values());
+        Recording recording = new Recording(schedule, violation, states.fields(), states.values());
+        return migration(algorithm).isPresent() ? DecisionFields.migrated(recording, algorithm) : recording;
+    }
+
+    /** How {@link #decode} adapts the recorded states to the fields of the algorithm; empty if it does not. */
+    public Optional<String> migration(Protocol<?> algorithm) {
+        return untyped && DecisionFields.apply(states.fields(), algorithm)
+                ? Optional.of("the recorded fields decided and decision are compared with the output,"
+                        + " and all others by name")
+                : Optional.empty();
     }
 
     private Object input(Json json, Protocol<?> algorithm) {
