@@ -1,6 +1,7 @@
 package dev.earshot.runtime.experiment.report;
 
 import dev.earshot.runtime.experiment.Key;
+import dev.earshot.runtime.experiment.run.Columns;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.ResultLines;
 import dev.earshot.runtime.experiment.run.Rows;
@@ -9,7 +10,6 @@ import dev.earshot.runtime.statistics.Difference;
 import dev.earshot.runtime.statistics.Proportion;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Two sets of results, setting by setting.
@@ -175,18 +176,15 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
     private static Map<List<String>, ComparedRuns> samples(Path folder, Set<Key> ignored) {
         Path file = folder.resolve(Rows.FILE);
         Map<List<String>, ComparedRuns.Builder> found = new LinkedHashMap<>();
-        IllegalArgumentException otherColumns = new IllegalArgumentException(
-                file + " does not have the columns of this version of Earshot; run the experiment again");
+        AtomicReference<Columns> columns = new AtomicReference<>();
         try {
             ResultLines.read(file, (row, line) -> {
                 if (line == 1) {
-                    if (!row.equals(Rows.header())) {
-                        throw otherColumns;
-                    }
+                    columns.set(columns(file, row));
                     return;
                 }
-                Run run = Rows.run(row).orElseThrow(() -> broken(file, line));
-                List<String> texts = new ArrayList<>(Rows.texts(row));
+                Run run = columns.get().run(row).orElseThrow(() -> broken(file, line));
+                List<String> texts = new ArrayList<>(columns.get().texts(row));
                 double part = run.measured().get(Metric.DECIDED) / instances(texts);
                 if (!(part >= 0 && part <= 1)) {
                     throw broken(file, line);
@@ -194,8 +192,8 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
                 ignored.forEach(key -> texts.set(key.ordinal(), "any"));
                 found.computeIfAbsent(texts, key -> new ComparedRuns.Builder()).add(run, part);
             });
-            if (Files.size(file) == 0) {
-                throw otherColumns;
+            if (columns.get() == null) {
+                throw new IllegalArgumentException(file + " is empty; run the experiment again");
             }
         } catch (IOException e) {
             String why = e instanceof FileSystemException failed && failed.getReason() != null
@@ -207,6 +205,14 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
         Map<List<String>, ComparedRuns> samples = new LinkedHashMap<>();
         found.forEach((texts, runs) -> samples.put(texts, runs.build()));
         return samples;
+    }
+
+    private static Columns columns(Path file, String header) {
+        try {
+            return new Columns(header);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(file + " " + e.getMessage() + "; run the experiment again", e);
+        }
     }
 
     private static IllegalArgumentException broken(Path file, int line) {

@@ -58,7 +58,10 @@ public final class Rows {
 
     /** Parses a line as a run; empty if it is not one. */
     public static Optional<Run> run(String row) {
-        List<String> fields = fields(row);
+        return run(fields(row));
+    }
+
+    static Optional<Run> run(List<String> fields) {
         if (fields.size() != FIRST_METRIC + Metric.values().length) {
             return Optional.empty();
         }
@@ -86,10 +89,14 @@ public final class Rows {
 
     /** The values of the keys in the line, which {@link #run} could read. */
     public static List<String> texts(String row) {
-        return fields(row).subList(3, FIRST_METRIC);
+        return texts(fields(row));
     }
 
-    private static List<String> fields(String row) {
+    static List<String> texts(List<String> fields) {
+        return fields.subList(3, FIRST_METRIC);
+    }
+
+    static List<String> fields(String row) {
         List<String> fields = new ArrayList<>();
         StringBuilder field = new StringBuilder();
         boolean quoted = false;

@@ -14,7 +14,7 @@ import java.util.stream.DoubleStream;
 /** Sums up the instances of one run. */
 final class RunTotals {
     /** With fewer values the quantile 0.99 would be the largest. */
-    private static final int TAILED = 100;
+    static final int TAILED = 100;
 
     private final double[] sums = new double[Metric.values().length];
     private final List<Double> latencies = new ArrayList<>();
