@@ -93,7 +93,12 @@ public final class ExperimentRunner {
             throws InterruptedException {
         try (ResultFolder results = new ResultFolder(experiment, folder)) {
             ExperimentRunner sweep = new ExperimentRunner(experiment, results, Share.ALL, simulator);
-            sweep.checkKept();
+            if (results.isOfOtherEarshot()) {
+                sweep.checkAll(threads, progress);
+                results.adopt();
+            } else {
+                sweep.checkKept();
+            }
             sweep.all(threads, progress);
             results.seal();
             return sweep.runs();
@@ -119,15 +124,36 @@ public final class ExperimentRunner {
         }
         int step = Math.max(1, kept.size() / CHECKED);
         for (int i = 0; i < kept.size(); i += step) {
-            Run run = kept.get(i);
-            Setting setting = experiment.settings().get(run.setting());
-            Run again = run(setting, run.repetition());
-            if (!Rows.row(again, setting.texts()).equals(Rows.row(run, setting.texts()))) {
-                throw new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
-                        + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
-                        + " changed since; choose another folder, or remove that one"));
-            }
+            checked(kept.get(i));
         }
+    }
+
+    /** A sample says too little of the runs of another Earshot, which may differ only where a rare fault occurs. */
+    private void checkAll(int threads, Progress progress) throws InterruptedException {
+        ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("earshot-experiment"));
+        try {
+            CompletionService<Run> service = new ExecutorCompletionService<>(pool);
+            for (Setting setting : experiment.settings()) {
+                results.of(setting.index(), Integer.MAX_VALUE).forEach(run -> service.submit(() -> checked(run)));
+            }
+            for (int done = 1; done <= results.count(); done++) {
+                result(service);
+                progress.at(done, results.count(), 0);
+            }
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+
+    private Run checked(Run run) throws InterruptedException {
+        Setting setting = experiment.settings().get(run.setting());
+        Run again = run(setting, run.repetition());
+        if (!Rows.row(again, setting.texts()).equals(Rows.row(run, setting.texts()))) {
+            throw new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
+                    + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
+                    + " changed since; choose another folder, or remove that one"));
+        }
+        return again;
     }
 
     /** Whether the store has every run that the experiment needs; none is made. */

@@ -3,6 +3,7 @@ package dev.earshot.runtime.experiment.run;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Where runs come from: the experiment, its code, and the machine where that matters. */
@@ -43,6 +44,18 @@ public final class Origin {
         line(text, CONTENT_OF + "Earshot", earshot());
         experiment.origins().forEach((name, hash) -> line(text, CONTENT_OF + name, hash));
         return text.toString();
+    }
+
+    /** Whether two origins, as lines, are of one experiment, and have different hashes of Earshot. */
+    static boolean differInEarshot(List<String> there, List<String> here) {
+        return !there.contains(CONTENT_OF + "Earshot: " + earshot())
+                && withoutHashes(there).equals(withoutHashes(here));
+    }
+
+    private static List<String> withoutHashes(List<String> lines) {
+        return lines.stream()
+                .map(line -> line.startsWith(CONTENT_OF) ? line.substring(0, line.lastIndexOf(' ')) : line)
+                .toList();
     }
 
     private static void line(StringBuilder text, String name, Object value) {

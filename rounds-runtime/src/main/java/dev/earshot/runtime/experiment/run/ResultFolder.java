@@ -41,24 +41,30 @@ final class ResultFolder implements RunStore, AutoCloseable {
     private final Path folder;
     private final SortedMap<Place, Run> runs = new TreeMap<>();
     private final FileChannel log;
+    private boolean ofOtherEarshot;
     private long synced = System.nanoTime();
 
     /**
-     * Those in the folder, which is made if there is none.
+     * Those in the folder, which is made if there is none. Simulated runs of another Earshot are read too, and must be
+     * {@linkplain #isOfOtherEarshot checked}.
      *
      * @throws BadExperimentException if it has the runs of another experiment, or of other code
      */
     ResultFolder(Experiment experiment, Path folder) {
-        this(experiment, folder, Origin.of(experiment));
+        this(experiment, folder, Origin.of(experiment), true);
     }
 
-    /** The same, for runs with this {@linkplain Origin#of origin}. */
+    /** The same, for runs with exactly this {@linkplain Origin#of origin}. */
     ResultFolder(Experiment experiment, Path folder, String identity) {
+        this(experiment, folder, identity, false);
+    }
+
+    private ResultFolder(Experiment experiment, Path folder, String identity, boolean mayUpgrade) {
         this.experiment = experiment;
         this.folder = folder;
         try {
             Files.createDirectories(folder);
-            claim(identity);
+            claim(identity, mayUpgrade);
             read(folder.resolve(Rows.FILE), false);
             read(folder.resolve(LOG), true);
             log = FileChannel.open(
@@ -73,7 +79,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
         }
     }
 
-    private void claim(String identity) throws IOException {
+    private void claim(String identity, boolean mayUpgrade) throws IOException {
         Path file = folder.resolve(IDENTITY);
         if (!Files.exists(file)) {
             if (Files.exists(folder.resolve(Rows.FILE))) {
@@ -90,11 +96,42 @@ final class ResultFolder implements RunStore, AutoCloseable {
                 there.add(line);
             }
         });
-        for (int i = 0; i < here.size(); i++) {
+        ofOtherEarshot = mayUpgrade && Origin.differInEarshot(there, here) && isRepeatable();
+        for (int i = 0; i < here.size() && !ofOtherEarshot; i++) {
             String before = i < there.size() ? there.get(i) : "";
             if (!here.get(i).equals(before)) {
                 throw new BadExperimentException(List.of(difference(before, here.get(i))));
             }
+        }
+    }
+
+    /** Whether every stored run can be read, and made again to the same figures. */
+    private boolean isRepeatable() throws IOException {
+        List<String> header = new ArrayList<>();
+        if (Files.exists(folder.resolve(Rows.FILE))) {
+            ResultLines.read(folder.resolve(Rows.FILE), (line, number) -> {
+                if (number == 1) {
+                    header.add(line);
+                }
+            });
+        }
+        return header.stream().allMatch(Rows.header()::equals)
+                && experiment.settings().stream()
+                        .noneMatch(setting -> setting.parameters().real());
+    }
+
+    /** Whether another Earshot made the runs. None may be added before all are repeated and {@link #adopt}ed. */
+    boolean isOfOtherEarshot() {
+        return ofOtherEarshot;
+    }
+
+    /** Records that this Earshot makes the same runs. */
+    void adopt() {
+        try {
+            AtomicFile.write(folder.resolve(IDENTITY), Origin.of(experiment));
+            ofOtherEarshot = false;
+        } catch (IOException e) {
+            throw new UncheckedIOException("results cannot be written to " + folder, e);
         }
     }
 
