@@ -135,13 +135,13 @@ public sealed interface Verdict {
         }
 
         /**
-         * The largest n such that the claim holds for all n from 2 up to it; 0 if none is known.
+         * The largest n such that the claim holds for all n from 2 up to it; 1 if none is known.
          *
          * @deprecated use {@link #held}
          */
         @Deprecated(since = "0.2.0")
         public int heldUpTo() {
-            return held.filter(it -> it.from() <= 2).map(Held::to).orElse(0);
+            return held.filter(it -> it.from() <= 2).map(Held::to).orElse(1);
         }
 
         @Override

@@ -44,6 +44,7 @@ final class JsonReport {
         node.put("class", report.className());
         node.put("exit", report.exitCode());
         node.put("milliseconds", report.time().toMillis());
+        node.put("validationCases", report.validation().random());
         node.set("validation", validation(report.validation()));
         node.set("explored", JsonTrees.array(report.explored(), JsonReport::explored));
         node.put("stoppedByClock", report.stoppedByClock());
@@ -84,6 +85,11 @@ final class JsonReport {
             return other.put("why", it.why());
         }));
         return node;
+    }
+
+    @SuppressWarnings("deprecation")
+    private static int heldUpTo(Verdict.Unknown unknown) {
+        return unknown.heldUpTo();
     }
 
     private static ObjectNode validation(Report.Validation validation) {
@@ -158,6 +164,7 @@ final class JsonReport {
         if (verdict instanceof Verdict.Unknown unknown) {
             node.put("why", unknown.why());
             unknown.held().ifPresent(held -> node.set("held", held(held)));
+            node.put("heldUpTo", heldUpTo(unknown));
             node.put("leaf", unknown.leaf());
         } else if (verdict instanceof Verdict.Given given) {
             node.put("why", Explanation.resting(given));

@@ -3,6 +3,7 @@ package dev.earshot.verifier.report;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.JsonSchema;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
@@ -17,8 +18,20 @@ import java.util.List;
 final class Schemas {
     private Schemas() {}
 
+    /** The shipped schema allows new members; this copy does not, so that each member is described. */
     static JsonSchema ours() {
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(Reports.jsonSchema());
+        JsonNode schema = tree(Reports.jsonSchema());
+        close(schema);
+        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(schema);
+    }
+
+    private static void close(JsonNode node) {
+        node.forEach(Schemas::close);
+        if (node.has("properties")
+                && node.path("type").asText().equals("object")
+                && !node.has("additionalProperties")) {
+            ((ObjectNode) node).put("additionalProperties", false);
+        }
     }
 
     /** The schema of SARIF 2.1.0 by OASIS, from a published jar. */
