@@ -6,6 +6,7 @@ import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.specs.loading.CompiledProtocols;
 import dev.earshot.specs.loading.CompiledProtocols.Found;
+import dev.earshot.specs.loading.StaleClasses;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.File;
 import java.io.UncheckedIOException;
@@ -100,10 +101,11 @@ public final class ClassPath {
                     e);
         } catch (LinkageError e) {
             throw new InputException(
-                    "class " + name + " cannot be loaded: " + e
-                            + "; name it as it is compiled, for Java "
-                            + Runtime.version().feature()
-                            + " or older, with all it uses on --classpath",
+                    StaleClasses.explain("class " + name, e)
+                            .orElse("class " + name + " cannot be loaded: " + e
+                                    + "; name it as it is compiled, for Java "
+                                    + Runtime.version().feature()
+                                    + " or older, with all it uses on --classpath"),
                     e);
         }
     }

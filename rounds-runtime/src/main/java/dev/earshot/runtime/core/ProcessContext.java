@@ -9,6 +9,7 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.loading.StaleClasses;
 import dev.earshot.specs.lockstep.MessageTypes;
 import dev.earshot.specs.lockstep.Protocol;
 
@@ -116,6 +117,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         } catch (Throwable thrown) {
             throw new RefusedException("the timeout policy " + policy.getClass().getName() + " threw "
                     + thrown.getClass().getSimpleName() + ": " + ProtocolException.message(thrown)
+                    + StaleClasses.advice(thrown)
                     + " when it was asked for the timeouts of a process");
         }
         if (timeouts == null) {

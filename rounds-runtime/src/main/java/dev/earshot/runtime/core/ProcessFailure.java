@@ -1,6 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.loading.StaleClasses;
 import dev.earshot.specs.lockstep.StepException;
 import java.util.Optional;
 
@@ -50,7 +51,8 @@ public final class ProcessFailure extends RuntimeException {
         }
         return new ProcessFailure(
                 "the timeout policy of " + context.self + " in round " + (round + 1) + " of " + context.protocol.name()
-                        + " threw " + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause),
+                        + " threw " + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
+                        + StaleClasses.advice(cause),
                 POLICY,
                 cause);
     }
@@ -59,7 +61,8 @@ public final class ProcessFailure extends RuntimeException {
     public static ProcessFailure ofConstructor(ProcessContext<?> context, Throwable cause) {
         return new ProcessFailure(
                 "the constructor or rounds() of " + context.protocol.name() + " threw at " + context.self + " "
-                        + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause),
+                        + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
+                        + StaleClasses.advice(cause),
                 "constructor",
                 cause);
     }
@@ -74,7 +77,8 @@ public final class ProcessFailure extends RuntimeException {
                 context.protocol.name() + "." + context.protocol.roundName(round) + "." + operation + " of "
                         + context.self
                         + " " + StepException.when(operation, round) + " threw "
-                        + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause),
+                        + cause.getClass().getSimpleName() + ": " + ProtocolException.message(cause)
+                        + StaleClasses.advice(cause),
                 operation,
                 cause);
     }

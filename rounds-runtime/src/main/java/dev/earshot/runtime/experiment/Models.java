@@ -8,6 +8,7 @@ import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.loading.StaleClasses;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -105,6 +106,7 @@ public final class Models {
         } catch (Throwable thrown) {
             throw new RefusedException("the delay " + text + " threw "
                     + thrown.getClass().getSimpleName() + ": " + ProtocolException.message(thrown)
+                    + StaleClasses.advice(thrown)
                     + "; it is to give a number of nanoseconds for every message");
         }
     }
@@ -140,7 +142,11 @@ public final class Models {
             throw new IllegalArgumentException("there is no class " + name + " on the class path", e);
         } catch (ReflectiveOperationException | LinkageError e) {
             throw new IllegalArgumentException(
-                    name + " cannot be made; it is to be public with a public constructor without parameters: " + e, e);
+                    StaleClasses.explain("class " + name, e)
+                            .orElse(name
+                                    + " cannot be made; it is to be public with a public constructor without parameters: "
+                                    + e),
+                    e);
         }
     }
 }

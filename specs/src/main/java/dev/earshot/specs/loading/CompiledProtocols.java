@@ -88,7 +88,8 @@ public final class CompiledProtocols {
             return RoundProcess.class.isAssignableFrom(type) ? Optional.of(classify(type)) : Optional.empty();
         } catch (ClassNotFoundException | LinkageError | SecurityException e) {
             return mayBeProcess(name, loader)
-                    ? Optional.of(new Found(name, Kind.UNLOADABLE, "it cannot be loaded: " + e))
+                    ? Optional.of(new Found(
+                            name, Kind.UNLOADABLE, StaleClasses.explain("it", e).orElse("it cannot be loaded: " + e)))
                     : Optional.empty();
         }
     }

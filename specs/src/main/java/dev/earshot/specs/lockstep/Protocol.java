@@ -17,6 +17,7 @@ import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.loading.Specifications;
+import dev.earshot.specs.loading.StaleClasses;
 import dev.earshot.specs.types.ValueOrder;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -99,13 +100,18 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      * @throws ProtocolException if the class breaks a rule of the model
      */
     public static <P extends RoundProcess<?, ?>> Protocol<P> of(Supplier<P> maker) {
-        return new Protocol<>(maker, Optional.empty(), false);
+        return linked(maker, Optional.empty());
     }
 
     /** The same with a given specification. */
     public static <P extends RoundProcess<?, ?>> Protocol<P> of(
             Supplier<P> maker, Specification<? super P> specification) {
-        return new Protocol<>(maker, Optional.of(specification), false);
+        return linked(maker, Optional.of(specification));
+    }
+
+    private static <P extends RoundProcess<?, ?>> Protocol<P> linked(
+            Supplier<P> maker, Optional<Specification<? super P>> specification) {
+        return StaleClasses.linked("the protocol", () -> new Protocol<>(maker, specification, false));
     }
 
     /**
@@ -118,7 +124,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             throw new ProtocolException(type.getName() + " is no protocol: a protocol is a concrete subclass of "
                     + RoundProcess.class.getName());
         }
-        return of(maker(type, parameters));
+        return StaleClasses.linked("class " + type.getName(), () -> of(maker(type, parameters)));
     }
 
     /**
@@ -242,7 +248,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private static List<Field> parameterFields(Class<?> type) {
         Class<?> parent = type.getSuperclass();
         List<Field> found = parent == null ? new ArrayList<>() : parameterFields(parent);
-        for (Field field : type.getDeclaredFields()) {
+        for (Field field : StaleClasses.linked("class " + type.getName(), type::getDeclaredFields)) {
             if (field.isAnnotationPresent(Parameter.class)) {
                 if (field.getType() != int.class || !Modifier.isFinal(field.getModifiers())) {
                     throw new ProtocolException(

@@ -1,6 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.loading.StaleClasses;
 
 /** Separates failures of the JVM from throwables of any kind that an author's code causes. */
 public final class Thrown {
@@ -16,11 +17,11 @@ public final class Thrown {
         }
     }
 
-    /** Its class and message in one line. */
+    /** Its class and message in one line, with advice if a class file is stale. */
     public static String text(Throwable thrown) {
         Throwable cause =
                 thrown instanceof ExceptionInInitializerError && thrown.getCause() != null ? thrown.getCause() : thrown;
         String message = ProtocolException.message(cause);
-        return cause.getClass().getSimpleName() + (message == null ? "" : ": " + message);
+        return cause.getClass().getSimpleName() + (message == null ? "" : ": " + message) + StaleClasses.advice(cause);
     }
 }
