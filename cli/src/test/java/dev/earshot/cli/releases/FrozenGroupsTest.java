@@ -1,0 +1,132 @@
+package dev.earshot.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.protocols.Catalog;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.node.Member;
+import dev.earshot.runtime.wire.Carrier;
+import dev.earshot.runtime.wire.Endpoint;
+import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.Wire;
+import dev.earshot.specs.lockstep.CodeIdentity;
+import dev.earshot.specs.lockstep.Protocol;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnJre;
+import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.api.io.TempDir;
+
+class FrozenGroupsTest {
+    @TempDir
+    Path folder;
+
+    /** Reaches nobody, so what a member knows comes from its journal. */
+    private static final class Alone implements Carrier {
+        @Override
+        public void open(Consumer<byte[]> frames, Consumer<RuntimeException> failed) {}
+
+        @Override
+        public void send(int to, byte[] frame) {}
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void group_files_are_read() {
+        GroupConfig demo = GroupConfig.read(Release.SECOND.file("group.conf"));
+        GroupConfig compose = GroupConfig.read(Release.SECOND.file("compose.conf"));
+
+        assertThat(demo.name()).isEqualTo("demo");
+        assertThat(demo.code().protocol()).contains("LastVoting");
+        assertThat(demo.members()).extracting(Endpoint::clientPort).containsExactly(7200, 7201, 7202);
+        assertThat(demo.journal()).contains(Release.SECOND.file("journal"));
+        assertThat(demo.keys()).isPresent();
+        assertThat(compose.members()).extracting(Endpoint::host).containsExactly("p0", "p1", "p2");
+        assertThat(compose.journal()).contains(Path.of("/journal").toAbsolutePath());
+    }
+
+    @Test
+    void a_member_answers_with_the_results_in_its_journal() throws Exception {
+        Release.SECOND.copy("journal", folder);
+
+        try (URLClassLoader loader = Release.loader(Release.SECOND.file("classes.jar"));
+                Member<Object, Object> member = Member.ofAny(protocol(loader))
+                        .insecure(true)
+                        .notices(notice -> {})
+                        .carrier(new Alone())
+                        .join(onFreePorts(), "p0")) {
+            assertThat(member.propose(1, 7).toCompletableFuture().get(5, TimeUnit.MINUTES))
+                    .isEqualTo(41);
+            assertThat(member.propose(2, 7).toCompletableFuture().get(5, TimeUnit.MINUTES))
+                    .isEqualTo(42);
+        }
+    }
+
+    private GroupConfig onFreePorts() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        StringBuilder members = new StringBuilder();
+        List<ServerSocket> sockets = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            sockets.add(new ServerSocket(0, 1, loopback));
+        }
+        for (int p = 0; p < 3; p++) {
+            members.append("{ host = \"127.0.0.1\", port = %d, client-port = %d }\n"
+                    .formatted(sockets.get(p).getLocalPort(), sockets.get(p + 3).getLocalPort()));
+        }
+        for (ServerSocket socket : sockets) {
+            socket.close();
+        }
+        return GroupConfig.read(
+                Files.writeString(folder.resolve("group.conf"), "name = demo\nmembers = [" + members + "]"));
+    }
+
+    @Test
+    void frames_are_read_and_written_to_the_same_bytes() throws Exception {
+        List<Frame.Part> parts = new ArrayList<>();
+        try (URLClassLoader loader = Release.loader(Release.SECOND.file("classes.jar"))) {
+            Wire wire = new Wire("demo", 3, 1, protocol(loader), Integer.class, false);
+            for (String hex : Files.readAllLines(Release.SECOND.file("frames.hex"))) {
+                Frame frame = wire.read(HexFormat.of().parseHex(hex), (from, token) -> true);
+                ByteWriter out = new ByteWriter();
+                Wire.writeHeader(frame.from(), frame.token(), out);
+                frame.parts().forEach(part -> wire.write(part, out));
+
+                assertThat(HexFormat.of().formatHex(out.take())).isEqualTo(hex);
+                parts.addAll(frame.parts());
+            }
+
+            assertThat(((Frame.Hello) parts.get(0)).identity()).isEqualTo(wire.identity());
+            assertThat(((Frame.Messages) parts.get(parts.size() - 1)).batch().highest())
+                    .isEqualTo(2);
+        }
+    }
+
+    /** Another compiler makes other class files. */
+    @Test
+    @EnabledOnJre(JRE.JAVA_17)
+    void the_catalogue_has_the_fingerprints_that_its_journals_hold() throws IOException {
+        assertThat(Catalog.entries())
+                .extracting(entry ->
+                        entry.name() + " " + CodeIdentity.of(entry.type()).substring(0, 16))
+                .as("a journal opens only with the class files that wrote it, line numbers included")
+                .containsAll(Files.readAllLines(Release.SECOND.file("fingerprints.txt")));
+    }
+
+    private static Protocol<?> protocol(ClassLoader loader) throws ClassNotFoundException {
+        return Protocol.of(loader.loadClass("tutorial.TwoThirdsVote"), Map.of());
+    }
+}

@@ -1,0 +1,189 @@
+package dev.earshot.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.reduction.Choice;
+import dev.earshot.verifier.reduction.Flattening;
+import dev.earshot.verifier.reduction.Splitting;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FrozenProgramsTest {
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @EnumSource
+    void a_program_on_the_library_compiles_and_returns_what_it_did(Release release) throws Exception {
+        assertReturnsWhatItDid(release, release.compiled());
+    }
+
+    @Test
+    void class_files_of_the_second_release_run_without_being_compiled_again() throws Exception {
+        assertReturnsWhatItDid(Release.SECOND, Release.SECOND.file("classes.jar"));
+    }
+
+    private static void assertReturnsWhatItDid(Release release, Path classes) throws Exception {
+        try (URLClassLoader loader = Release.loader(classes)) {
+            Callable<?> program = (Callable<?>)
+                    loader.loadClass("library.Calls").getConstructor().newInstance();
+
+            assertThat(program.call()).isEqualTo(Files.readAllLines(release.file("sources/library/Calls.txt")));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void a_compiled_timeout_policy_runs_in_an_experiment(Release release) {
+        Answered ran = Answered.in(
+                folder,
+                "experiment",
+                release.file("experiment.yaml"),
+                "--set",
+                "timeout=class:tutorial.ByPhase",
+                "--classpath",
+                release.file("classes.jar"));
+
+        assertThat(ran.out()).contains("RESULT runs=6 settings=1 instances=6 decided=6 ");
+        assertThat(ran.exit()).isZero();
+    }
+
+    @Test
+    void an_invariant_after_a_round_keeps_its_round_and_the_line_of_its_author() throws Exception {
+        List<String> source = Files.readAllLines(Release.FIRST.file("sources/copied/BenOr.java"));
+        try (URLClassLoader loader = Release.loader(Release.FIRST.compiled())) {
+            var claim = Protocol.of(loader.loadClass("copied.BenOr"), Map.of()).spec().claims().stream()
+                    .filter(it -> it.name().equals("a phase starts without votes"))
+                    .findFirst()
+                    .orElseThrow();
+
+            assertThat(claim.after()).extracting(Class::getSimpleName).containsExactly("Decide");
+            assertThat(claim.where().getFileName()).isEqualTo("BenOr.java");
+            assertThat(source.get(claim.where().getLineNumber() - 1)).contains("invariantAfter", claim.name());
+        }
+    }
+
+    @Test
+    void a_broken_protocol_with_claims_on_fields_is_refuted() throws Exception {
+        Answered ran = Answered.in(
+                folder,
+                "verify",
+                "tutorial.MajorityVote",
+                "--quick",
+                "--cases",
+                20,
+                "--classpath",
+                Release.FIRST.compiled());
+
+        assertThat(ran.out()).contains("REFUTED  MajorityVote.agreement", "REFUTED  MajorityVote.irrevocability");
+        assertThat(ran.exit()).isEqualTo(1);
+    }
+
+    @Test
+    void the_witness_for_a_vote_of_type_integer_is_looked_for_among_votes_before_the_phase() throws Exception {
+        try (URLClassLoader loader = Release.loader(Release.FIRST.compiled())) {
+            Protocol<?> protocol = Protocol.of(loader.loadClass("tutorial.TwoThirdsVote"), Map.of());
+            Sequent kept = Obligations.of(Reader.create().read(protocol).orElseThrow()).stream()
+                    .filter(it -> it.name().equals("Vote keeps: a decision has two thirds behind it"))
+                    .findFirst()
+                    .orElseThrow()
+                    .alternatives()
+                    .get(0);
+
+            Choice first =
+                    (Choice) Splitting.tasks(new Flattening(kept).plain()).get(0);
+
+            assertThat(first.alternatives())
+                    .extracting(Choice.Alternative::name)
+                    .startsWith("with t = mostOften(p!1)")
+                    .endsWith("with t = phase", "any witness");
+        }
+    }
+
+    @Test
+    void the_altered_vote_on_integers_is_refuted_where_it_was_and_otherwise_not_refuted() throws Exception {
+        Answered broken = alteredVote(4, 1, 0);
+        Answered sound = alteredVote(3, 0, 0);
+
+        assertThat(broken.out()).contains("REFUTED  AlteredVote.agreement   n=2, 1 round");
+        assertThat(broken.exit()).isEqualTo(1);
+        assertThat(sound.out()).contains("not refuted agreement", "only a few lies about them were tried");
+        assertThat(sound.exit()).isEqualTo(2);
+    }
+
+    private Answered alteredVote(int n, int altered, int tolerated) throws Exception {
+        return Answered.in(
+                folder,
+                "explore",
+                "tutorial.AlteredVote",
+                "--n",
+                n,
+                "-P",
+                "altered=" + altered,
+                "-P",
+                "tolerated=" + tolerated,
+                "--claim",
+                "agreement",
+                "--classpath",
+                Release.SECOND.compiled());
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "tutorial.TwoThirdsVote",
+                "copied.OneThirdRule",
+                "copied.Ate",
+                "copied.UniformVoting",
+                "copied.LastVoting",
+                "copied.ShortLastVoting",
+                "copied.BenOr",
+                "copied.FloodMin",
+                "copied.TwoPhaseCommit"
+            })
+    void what_the_first_release_proved_is_proved(String protocol) throws Exception {
+        Answered ran = Answered.in(folder, "verify", protocol, "--classpath", Release.FIRST.compiled());
+
+        assertThat(ran.exit()).as(ran.out() + ran.err()).isZero();
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_test_of_a_generated_project_passes() throws Throwable {
+        try (URLClassLoader loader = Release.loader(Release.SECOND.compiled())) {
+            Class<?> type = loader.loadClass("org.example.TwoThirdsVoteTest");
+            Constructor<?> constructor = type.getDeclaredConstructor();
+            Method factory = type.getDeclaredMethod("every_claim_is_proved");
+            constructor.setAccessible(true);
+            factory.setAccessible(true);
+
+            List<DynamicTest> tests = ((Stream<?>) factory.invoke(constructor.newInstance()))
+                    .map(DynamicTest.class::cast)
+                    .toList();
+
+            assertThat(tests).anyMatch(test -> test.getDisplayName().contains("agreement"));
+            for (DynamicTest test : tests) {
+                test.getExecutable().execute();
+            }
+        }
+    }
+}

@@ -1,0 +1,201 @@
+package dev.earshot.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.JsonSchemaFactory;
+import com.networknt.schema.SpecVersion;
+import dev.earshot.runtime.experiment.report.ComparedRuns;
+import dev.earshot.runtime.experiment.report.Comparison;
+import dev.earshot.verifier.report.Reports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class FrozenResultsTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @TempDir
+    Path folder;
+
+    private Answered experiment(String out, int repetitions) {
+        return Answered.in(
+                folder,
+                "experiment",
+                Release.SECOND.file("experiment.yaml"),
+                "--set",
+                "repetitions=" + repetitions,
+                "--out",
+                out);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void an_experiment_folder_compares_with_itself_and_with_a_new_one(Release release) {
+        experiment("new", 6);
+
+        for (Path second : List.of(release.file("experiment"), folder.resolve("new"))) {
+            Answered ran = Answered.in(folder, "experiment", "compare", release.file("experiment"), second);
+
+            assertThat(ran.out()).contains("RESULT settings=2 regressions=0 only_first=0 only_second=0 ");
+            assertThat(ran.exit()).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_compared_figures_are_those_of_the_stored_summary(Release release) throws IOException {
+        JsonNode cell =
+                JSON.readTree(release.file("experiment/summary.json").toFile()).at("/experiment/cells/1");
+
+        ComparedRuns runs = Comparison.of(release.file("experiment"), release.file("experiment"), Set.of())
+                .settings()
+                .get(1)
+                .first();
+
+        assertThat(runs.median()).isEqualTo(cell.at("/latency_ns/p50/estimate").asDouble());
+        assertThat(runs.decided()).isEqualTo(1);
+        assertThat(runs.refuted()).isZero();
+        assertThat(runs.tailWithin()).as("one instance has no 0.99 quantile").isNaN();
+    }
+
+    @Test
+    void a_missing_or_repeated_column_is_named() throws IOException {
+        Path runs = Release.FIRST.copy("experiment", folder).resolve("runs.csv");
+
+        edit(runs, text -> text.replace(",broken\n", ",other\n"));
+        Answered missing = Answered.in(folder, "experiment", "compare", "experiment", "experiment");
+        edit(runs, text -> text.replace(",other\n", ",decided\n"));
+        Answered twice = Answered.in(folder, "experiment", "compare", "experiment", "experiment");
+
+        assertThat(missing.err()).endsWith("runs.csv has no column broken; run the experiment again\n");
+        assertThat(twice.err()).endsWith("runs.csv has the column decided twice; run the experiment again\n");
+        assertThat(List.of(missing.exit(), twice.exit())).containsOnly(3);
+    }
+
+    @Test
+    void a_folder_of_the_second_release_is_continued_to_the_bytes_of_a_new_one() throws IOException {
+        Path old = Release.SECOND.copy("experiment", folder);
+
+        Answered continued = experiment("experiment", 8);
+        experiment("new", 8);
+
+        assertThat(continued.out()).contains("RESULT runs=16 ");
+        assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(folder.resolve("new/runs.csv"));
+        assertThat(old.resolve("experiment.txt")).hasSameBinaryContentAs(folder.resolve("new/experiment.txt"));
+        assertThat(Files.readAllLines(old.resolve("runs.csv")))
+                .containsAll(Files.readAllLines(Release.SECOND.file("experiment/runs.csv")));
+    }
+
+    @Test
+    void a_folder_is_not_continued_if_any_of_its_runs_comes_out_differently() throws IOException {
+        Path old = Release.SECOND.copy("experiment", folder);
+        // the last figure of the last run
+        String changed = edit(old.resolve("runs.csv"), text -> text.replaceFirst(",[^,]*\n\\z", ",7\n"));
+
+        Answered ran = experiment("experiment", 8);
+
+        assertThat(ran.err()).startsWith("error: run 5 of setting 1 in the folder of results is not what it is");
+        assertThat(ran.exit()).isEqualTo(3);
+        assertThat(old.resolve("runs.csv")).hasContent(changed);
+        assertThat(old.resolve("experiment.txt"))
+                .hasSameBinaryContentAs(Release.SECOND.file("experiment/experiment.txt"));
+    }
+
+    @Test
+    void a_folder_of_the_first_release_is_not_continued_and_keeps_its_runs() throws IOException {
+        Path old = Release.FIRST.copy("experiment", folder);
+
+        Answered ran = experiment("experiment", 8);
+
+        assertThat(ran.err()).contains("has runs from before Earshot was changed");
+        assertThat(ran.exit()).isEqualTo(3);
+        assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(Release.FIRST.file("experiment/runs.csv"));
+    }
+
+    @Test
+    void a_summary_fits_the_schemas_of_the_releases_apart_from_new_members() throws IOException {
+        experiment("new", 100);
+        JsonNode summary = JSON.readTree(folder.resolve("new/summary.json").toFile());
+
+        for (Release release : Release.values()) {
+            assertThat(problems(opened(release.file("experiment.schema.json")), summary))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void a_report_has_all_that_the_reports_and_schemas_of_the_releases_have() throws IOException {
+        JsonNode report = JSON.readTree(Answered.in(
+                        folder,
+                        "verify",
+                        "tutorial.MajorityVote",
+                        "--quick",
+                        "--cases",
+                        20,
+                        "--format",
+                        "json",
+                        "--classpath",
+                        Release.SECOND.compiled())
+                .out());
+
+        assertThat(report.at("/reports/0/validationCases").asInt())
+                .isEqualTo(report.at("/reports/0/validation/random").asInt(-1));
+        for (Release release : Release.values()) {
+            JsonNode stored = JSON.readTree(release.file("report.json").toFile());
+            assertThat(members(report.at("/reports/0"))).containsAll(members(stored.at("/reports/0")));
+            assertThat(problems(opened(release.file("report.schema.json")), report))
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void the_schemas_allow_new_members() throws IOException {
+        for (String schema :
+                List.of(Reports.jsonSchema(), Files.readString(Path.of("../docs/formats/experiment.schema.json")))) {
+            assertThat(JSON.readTree(schema).findValues("additionalProperties")).noneMatch(JsonNode::isBoolean);
+        }
+    }
+
+    private static Set<String> members(JsonNode object) {
+        Set<String> names = new TreeSet<>();
+        object.fieldNames().forEachRemaining(names::add);
+        return names;
+    }
+
+    private static JsonNode opened(Path schema) throws IOException {
+        JsonNode tree = JSON.readTree(schema.toFile());
+        open(tree);
+        return tree;
+    }
+
+    private static void open(JsonNode node) {
+        if (node.path("additionalProperties").isBoolean()) {
+            ((ObjectNode) node).remove("additionalProperties");
+        }
+        node.forEach(FrozenResultsTest::open);
+    }
+
+    private static List<Object> problems(JsonNode schema, JsonNode document) {
+        return new ArrayList<>(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
+                .getSchema(schema)
+                .validate(document));
+    }
+
+    private static String edit(Path file, UnaryOperator<String> change) throws IOException {
+        String text = change.apply(Files.readString(file));
+        Files.writeString(file, text);
+        return text;
+    }
+}

@@ -1,0 +1,124 @@
+package dev.earshot.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class FrozenTracesTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"OneThirdRule", "Ate", "UniformVoting", "LastVoting", "ShortLastVoting", "BenOr", "FloodMin"})
+    void a_trace_with_the_decision_in_two_fields_replays(String protocol) {
+        Answered ran = Answered.in(folder, "replay", Release.FIRST.file("traces/" + protocol + ".itf.json"));
+
+        assertThat(ran.out())
+                .contains(
+                        " same=true",
+                        "  note: the recorded fields decided and decision are compared with the output, and all others by name\n");
+        assertThat(ran.exit()).isZero();
+    }
+
+    @Test
+    void a_trace_of_the_commit_protocol_whose_coordinator_decided_later_differs() {
+        Answered ran = Answered.in(folder, "replay", Release.FIRST.file("traces/TwoPhaseCommit.itf.json"));
+
+        assertThat(ran.out()).contains(" same=false", "recorded [vote, outcome, decision]");
+        assertThat(ran.exit()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "FIRST, MajorityVote-agreement, 1",
+        "SECOND, LastVoting, 0",
+        "SECOND, explore-MajorityVote-agreement, 1",
+        "SECOND, explore-AlteredVote-agreement, 1"
+    })
+    void other_traces_replay_without_a_migration(Release release, String name, int exit) throws IOException {
+        Answered ran = Answered.in(
+                folder, "replay", release.file("traces/" + name + ".itf.json"), "--classpath", release.compiled());
+
+        assertThat(ran.out()).contains(" same=true").doesNotContain("recorded fields");
+        assertThat(ran.exit()).isEqualTo(exit);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "/states/4/x        | {\"#bigint\":\"9\"}",
+                "/states/4/decision | {\"#bigint\":\"9\"}",
+                "/states/4/decided  | false",
+                "/states/0/decided  | true",
+                "/states/0/decided  | \"false\"",
+                "/states/0/decision | {\"#bigint\":\"9\"}"
+            })
+    void a_changed_value_in_a_migrated_trace_is_found(String field, String value) throws IOException {
+        ObjectNode trace = oneThirdRule();
+        ((ArrayNode) trace.at(field + "/#map/1")).set(1, JSON.readTree(value));
+
+        assertDiffers(trace, " of p1 is ");
+    }
+
+    @Test
+    void a_migrated_trace_must_have_every_other_field() throws IOException {
+        ObjectNode trace = oneThirdRule();
+        ((ArrayNode) trace.get("vars")).remove(3);
+
+        assertDiffers(trace, "recorded [decided, decision]");
+    }
+
+    @Test
+    void a_trace_with_types_is_not_migrated() throws IOException {
+        ObjectNode trace = oneThirdRule();
+        ((ObjectNode) trace.get("#meta")).putObject("varTypes");
+
+        assertDiffers(trace, "recorded [x, decided, decision]");
+    }
+
+    private static ObjectNode oneThirdRule() throws IOException {
+        return (ObjectNode)
+                JSON.readTree(Release.FIRST.file("traces/OneThirdRule.itf.json").toFile());
+    }
+
+    private void assertDiffers(ObjectNode trace, String how) throws IOException {
+        Files.writeString(folder.resolve("changed.itf.json"), trace.toString());
+
+        Answered ran = Answered.in(folder, "replay", "changed.itf.json");
+
+        assertThat(ran.out()).contains(" same=false", how);
+        assertThat(ran.exit()).isEqualTo(2);
+    }
+
+    @Test
+    void a_name_without_the_command_finds_the_latest_run_kept_under_it() throws IOException {
+        Path run = Release.SECOND.file("traces/LastVoting.itf.json");
+        Files.setLastModifiedTime(Files.copy(run, folder.resolve("verify-A-b.itf.json")), FileTime.fromMillis(1000));
+        Files.setLastModifiedTime(Files.copy(run, folder.resolve("sample-A-b.itf.json")), FileTime.fromMillis(9000));
+
+        Answered found = Answered.in(folder, "replay", "A-b.itf.json");
+        Answered missing = Answered.in(folder, "replay", "A-c.itf.json");
+        Files.copy(run, folder.resolve("A-b.itf.json"));
+        Answered named = Answered.in(folder, "replay", "A-b.itf.json");
+
+        assertThat(found.err()).isEqualTo("note: there is no 'A-b.itf.json'; 'sample-A-b.itf.json' is taken\n");
+        assertThat(found.exit()).isZero();
+        assertThat(missing.err()).startsWith("error: 'A-c.itf.json' cannot be read: there is no such file");
+        assertThat(named.err()).isEmpty();
+    }
+}

@@ -1,0 +1,75 @@
+package dev.earshot.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/** A release, with its frozen programs and files. */
+enum Release {
+    FIRST("8e09b3b"),
+    SECOND("20329b77");
+
+    private static final Map<Release, Path> COMPILED = new ConcurrentHashMap<>();
+
+    private final String name;
+
+    Release(String name) {
+        this.name = name;
+    }
+
+    Path file(String path) {
+        return Path.of("src/test/resources/releases", name, path).toAbsolutePath();
+    }
+
+    /** Copies a file or a folder, for a test that writes to it. */
+    Path copy(String path, Path into) throws IOException {
+        Path from = file(path);
+        Path to = into.resolve(from.getFileName());
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path each : files.toList()) {
+                Files.copy(each, to.resolve(from.relativize(each)));
+            }
+        }
+        return to;
+    }
+
+    /** The folder of all its sources, compiled against the current code; once for all tests. */
+    synchronized Path compiled() throws IOException {
+        if (!COMPILED.containsKey(this)) {
+            Path classes = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "release-");
+            List<String> arguments = new ArrayList<>(List.of(
+                    "-g",
+                    "-proc:none",
+                    "-encoding",
+                    "UTF-8",
+                    "-d",
+                    classes.toString(),
+                    "-cp",
+                    System.getProperty("java.class.path")));
+            try (Stream<Path> files = Files.walk(file("sources"))) {
+                files.map(Path::toString).filter(it -> it.endsWith(".java")).forEach(arguments::add);
+            }
+            ByteArrayOutputStream said = new ByteArrayOutputStream();
+            int exit = ToolProvider.getSystemJavaCompiler().run(null, said, said, arguments.toArray(String[]::new));
+            assertThat(exit).as(said.toString(StandardCharsets.UTF_8)).isZero();
+            COMPILED.put(this, classes);
+        }
+        return COMPILED.get(this);
+    }
+
+    static URLClassLoader loader(Path place) throws IOException {
+        return new URLClassLoader(new URL[] {place.toUri().toURL()}, Release.class.getClassLoader());
+    }
+}

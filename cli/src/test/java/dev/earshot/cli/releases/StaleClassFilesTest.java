@@ -1,0 +1,88 @@
+package dev.earshot.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.loading.CompiledProtocols;
+import dev.earshot.verifier.junit.Earshot;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StaleClassFilesTest {
+    private static final Path CLASSES = Release.FIRST.file("classes.jar");
+    private static final String MESSAGE =
+            "class tutorial.MajorityVote was compiled against another version of Earshot or"
+                    + " of a class that it uses (java.lang.NoSuchMethodError: 'void dev.earshot.specs.Spec.step(java.lang.String,"
+                    + " dev.earshot.specs.PairClaim)'); compile it again";
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void the_command_line_says_to_compile_a_protocol_again() {
+        Answered ran = Answered.in(folder, "verify", "tutorial.MajorityVote", "--classpath", CLASSES);
+
+        assertThat(ran.err()).isEqualTo("error: " + MESSAGE + "\n");
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+
+    @Test
+    void junit_says_the_same() throws Exception {
+        try (URLClassLoader loader = Release.loader(CLASSES)) {
+            Class<?> type = loader.loadClass("tutorial.MajorityVote");
+
+            assertThatThrownBy(() -> Earshot.obligations(type))
+                    .isInstanceOf(ProtocolException.class)
+                    .hasMessage(MESSAGE);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "verify copied.FloodMin",
+        "verify Left",
+        "sample stale.Left --n 3",
+        "simulate LastVoting --n 3 --timeout class:stale.InConstructor",
+        "simulate LastVoting --n 3 --timeout class:stale.InForProcess",
+        "simulate LastVoting --n 3 --timeout class:stale.InRound",
+        "run LastVoting --n 3 --timeout class:stale.InRound",
+        "experiment --set protocol=LastVoting --set repetitions=1 --set timeout=class:stale.InRound"
+    })
+    void so_it_does_wherever_a_class_file_fails_to_link(String command) {
+        Answered ran = Answered.in(folder, (Object[])
+                (command + " --classpath=" + CLASSES).split(" ", command.split(" ").length + 1));
+
+        assertThat(ran.err()).contains("compile it again").doesNotContain("--classpath, too");
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+
+    @Test
+    void the_search_of_the_plugin_gives_the_same_advice() throws IOException {
+        try (URLClassLoader loader = Release.loader(CLASSES)) {
+            assertThat(CompiledProtocols.in(List.of(CLASSES), loader, "stale.Left"::equals))
+                    .singleElement()
+                    .asString()
+                    .contains("UNLOADABLE", "compile it again");
+        }
+    }
+
+    @Test
+    void a_class_that_is_missing_is_to_be_put_on_the_class_path() throws IOException {
+        Path classes = Files.createDirectories(folder.resolve("classes/tutorial"));
+        Files.copy(
+                Release.FIRST.compiled().resolve("tutorial/MajorityVote.class"), classes.resolve("MajorityVote.class"));
+
+        Answered ran = Answered.in(folder, "verify", "tutorial.MajorityVote", "--classpath", "classes");
+
+        assertThat(ran.err()).contains("--classpath").doesNotContain("compile it again");
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+}

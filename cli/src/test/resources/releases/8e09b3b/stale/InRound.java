@@ -1,0 +1,13 @@
+package stale;
+
+import dev.earshot.runtime.core.TimeoutPolicy;
+import dev.earshot.runtime.core.Timeouts;
+import dev.earshot.runtime.notation.Policies;
+
+/** Calls a method whose return type differs in later releases. */
+public final class InRound implements TimeoutPolicy {
+    @Override
+    public Timeouts forProcess(int n, int roundsPerPhase) {
+        return (kind, expired) -> Policies.timeout("20ms").forProcess(n, roundsPerPhase).nanos(kind, expired);
+    }
+}
