@@ -193,7 +193,7 @@ class ShardTest {
         assertThat(ran(folder, SIMULATE + " --runs 10 --shard 1/4").both()).isEqualTo("""
                 SHARD 1/4 is complete: 3 runs
                   file:    target/earshot/shards/simulate-1-of-4.shard
-                  earshot merge gives the verdict, from all 4 shards
+                  merge all shards for the verdict
                 RESULT shard=1 shards=4 runs=3 refuted=0
                 """);
     }

@@ -244,8 +244,7 @@ public final class Attempt implements AutoCloseable {
         summary.put("refuted", refuted);
         String text = "SHARD " + shard() + " is complete: " + Words.count(runs, "run")
                 + (refuted == 0 ? "" : ", with a false claim in " + refuted) + "\n  file:    " + file()
-                + "\n  earshot merge gives the " + (refuted == 0 ? "verdict" : "counterexample") + ", from all "
-                + Words.count(shard().count(), "shard") + "\n";
+                + "\n  merge all shards for the " + (refuted == 0 ? "verdict" : "counterexample") + "\n";
         return new Answer(refuted == 0 ? Exit.HOLDS : Exit.REFUTED, text, Map.of("file", file().toString()), summary);
     }
 
