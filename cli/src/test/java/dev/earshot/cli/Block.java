@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 record Block(Path file, int line, String language, String above, List<String> lines) {
     /** The languages there are: three that tests replay, apply and compare, and those of which nothing is claimed. */
     private static final Set<String> LANGUAGES =
-            Set.of("console", "diff", "java", "text", "json", "xml", "mermaid", "yaml");
+            Set.of("console", "diff", "java", "text", "json", "xml", "mermaid", "sh", "yaml");
 
     private static final Pattern FENCE = Pattern.compile("( *)(`{3,}|~{3,})(.*)");
 

@@ -86,8 +86,8 @@ class DocsCodeTest {
                 .isInstanceOf(AssertionError.class)
                 .hasMessage(
                         folder.resolve("DOC.md") + ":1: a block of \"\"; write one of"
-                                + " [console, diff, java, json, mermaid, text, xml, yaml]: console is replayed, java is compared");
-        assertThatThrownBy(() -> fault("~~~ sh\nls\n~~~\n")).isInstanceOf(AssertionError.class);
+                                + " [console, diff, java, json, mermaid, sh, text, xml, yaml]: console is replayed, java is compared");
+        assertThatThrownBy(() -> fault("~~~ shell\nls\n~~~\n")).isInstanceOf(AssertionError.class);
         assertThatThrownBy(() -> fault("```java\na();\n"))
                 .isInstanceOf(AssertionError.class)
                 .hasMessage(folder.resolve("DOC.md") + ":1: the block is not closed");

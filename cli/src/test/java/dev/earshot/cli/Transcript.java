@@ -1,5 +1,6 @@
 package dev.earshot.cli;
 
+import dev.earshot.cli.project.FixtureRepository;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -174,9 +175,11 @@ final class Transcript {
         return MEASURED.matcher(text.replace(folder.toString(), ".")).replaceAll("<time>");
     }
 
-    /** Runs the command as a launcher does, which tells it the word that started it. */
+    /** Runs the command as a launcher does, which tells it the word that started it, and beside a repository. */
     private Ran earshot(List<String> words) {
-        String before = System.setProperty("earshot.command", words.get(0));
+        String command = System.setProperty("earshot.command", words.get(0));
+        String repository = System.setProperty(
+                "earshot.repository", FixtureRepository.shared().toString());
         try {
             return Ran.in(
                     folder,
@@ -185,11 +188,16 @@ final class Transcript {
                             .map(word -> word.startsWith(MANUAL) ? path(word).toString() : word)
                             .toArray(String[]::new));
         } finally {
-            if (before == null) {
-                System.clearProperty("earshot.command");
-            } else {
-                System.setProperty("earshot.command", before);
-            }
+            restore("earshot.command", command);
+            restore("earshot.repository", repository);
+        }
+    }
+
+    private static void restore(String property, String value) {
+        if (value == null) {
+            System.clearProperty(property);
+        } else {
+            System.setProperty(property, value);
         }
     }
 
