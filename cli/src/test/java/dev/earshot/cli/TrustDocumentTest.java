@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 class TrustDocumentTest {
     private static final Pattern TEST = Pattern.compile("`([A-Z][A-Za-z0-9]*Test)`");
 
-    /** The last cell of each row, by its first. */
-    private static List<String[]> links() throws IOException {
-        return Files.readAllLines(Repository.root().resolve("docs/trust.md")).stream()
-                .filter(line -> line.startsWith("| ") && !line.startsWith("| rests on"))
-                .map(line -> line.split(" \\| "))
+    /** The items of the page, each with its heading as the first line. */
+    private static List<String> links() throws IOException {
+        return Stream.of(Files.readString(Repository.root().resolve("docs/trust.md"))
+                        .split("\n### "))
+                .skip(1)
                 .toList();
     }
 
@@ -45,23 +45,39 @@ class TrustDocumentTest {
 
     @Test
     void every_link_names_a_test_that_guards_it_or_says_that_none_does() throws IOException {
-        List<String[]> links = links();
+        List<String> links = links();
 
         assertThat(links).hasSizeGreaterThan(20);
-        for (String[] link : links) {
-            assertThat(link).as(link[0]).hasSize(3);
-            assertThat(link[2].startsWith("not guarded") || !tests(link[2]).isEmpty())
+        for (String link : links) {
+            assertThat(link.contains("Not guarded") || !tests(link).isEmpty())
                     .as(
-                            "\"%s\" names a test class in the last column, or begins with \"not guarded\"",
-                            link[0].substring(2))
+                            "\"%s\" names a test class, or says \"Not guarded\"",
+                            link.lines().findFirst().orElseThrow())
                     .isTrue();
         }
     }
 
     @Test
+    void the_counts_of_mutants_are_those_that_the_tests_of_the_reader_record() throws IOException {
+        String recorded = Files.readString(
+                Repository.root().resolve("verifier/src/test/resources/golden/validation/reader-mutants.txt"));
+        List<Integer> counts = Pattern.compile("\\d+")
+                .matcher(recorded)
+                .results()
+                .map(count -> Integer.valueOf(count.group()))
+                .toList();
+
+        assertThat(String.join(" ", links()).replace('\n', ' '))
+                .contains(
+                        "has " + (counts.get(1) + counts.get(2) + counts.get(3)) + " mutants",
+                        counts.get(2) + " of them refuse it and " + counts.get(3) + " read it unchanged",
+                        "catches " + counts.get(0) + " of the other " + counts.get(1));
+    }
+
+    @Test
     void the_tests_that_are_named_exist() throws IOException {
         List<String> named =
-                links().stream().flatMap(link -> tests(link[2]).stream()).toList();
+                links().stream().flatMap(link -> tests(link).stream()).toList();
 
         assertThat(named).hasSizeGreaterThan(20);
         assertThat(classes()).containsAll(named);
