@@ -39,6 +39,7 @@ open module dev.earshot.runtime {
     exports dev.earshot.runtime.metrics;
     exports dev.earshot.runtime.monitor;
     exports dev.earshot.runtime.node;
+    exports dev.earshot.runtime.notation;
     exports dev.earshot.runtime.policy;
     exports dev.earshot.runtime.sim;
     exports dev.earshot.runtime.tls;
@@ -52,8 +53,6 @@ open module dev.earshot.runtime {
     exports dev.earshot.runtime.experiment.report to
             dev.earshot.cli;
     exports dev.earshot.runtime.experiment.run to
-            dev.earshot.cli;
-    exports dev.earshot.runtime.notation to
             dev.earshot.cli;
     exports dev.earshot.runtime.statistics to
             dev.earshot.cli;

@@ -38,6 +38,8 @@ open module dev.earshot.verifier {
     exports dev.earshot.verifier.transition;
     exports dev.earshot.verifier.inference to
             dev.earshot.cli;
+    exports dev.earshot.verifier.launch to
+            dev.earshot.cli;
     exports dev.earshot.verifier.variation to
             dev.earshot.cli;
 }

@@ -13,9 +13,11 @@ import java.util.function.Consumer;
  * phases follow each other without a gap.
  *
  * <pre>{@code
- * spec.termination("all decide")
- *         .when(PerRound.uniformMoreThan(2, 3)).then("all hold one value", g -> …)
- *         .when(PerRound.uniformMoreThan(2, 3)).then("all have decided", Consensus.allDecided());
+ * spec.termination("all decide in two steps")
+ *         .when(PerRound.uniformMoreThan(2, 3))
+ *         .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
+ *         .when(PerRound.uniformMoreThan(2, 3))
+ *         .then("all have decided", Consensus.allDecided());
  * }</pre>
  *
  * @param <P> the processes

@@ -39,9 +39,10 @@ public final class Member<I, O> implements AutoCloseable {
      * Gives this process its input for the instance, unless it has one. It is safe to propose again, as after a
      * restart.
      *
-     * @return its result, once that is in the journal. It fails with a {@link RejectedExecutionException} if too many
-     *     instances are undecided, a {@link NoResultException}, a {@link ProcessFailure}, or a
-     *     {@link CancellationException} if the member stops.
+     * @return its result, once that is in the journal. It fails with a
+     *     {@link java.util.concurrent.RejectedExecutionException} if too many instances are undecided, a
+     *     {@link NoResultException}, a {@link dev.earshot.runtime.core.ProcessFailure}, or a
+     *     {@link java.util.concurrent.CancellationException} if the member stops.
      * @throws IllegalArgumentException if the number is below 1, or the input cannot be sent
      */
     public CompletionStage<O> propose(long instance, I input) {

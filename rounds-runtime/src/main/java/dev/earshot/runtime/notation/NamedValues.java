@@ -1,5 +1,6 @@
 package dev.earshot.runtime.notation;
 
+import dev.earshot.specs.api.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,9 @@ import java.util.regex.Pattern;
  *
  * @param name what comes before the parenthesis, or all of it
  * @param values what is between the parentheses, split at commas
+ * @hidden
  */
+@Internal
 public record NamedValues(String name, List<String> values) {
     private static final Pattern FORM = Pattern.compile("([A-Za-z][A-Za-z-]*)\\s*(?:\\((.*)\\))?");
     private static final Pattern SPAN =

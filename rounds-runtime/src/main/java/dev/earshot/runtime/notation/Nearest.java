@@ -1,11 +1,17 @@
 package dev.earshot.runtime.notation;
 
+import dev.earshot.specs.api.Internal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/** The names nearest to a mistyped one. */
+/**
+ * The names nearest to a mistyped one.
+ *
+ * @hidden
+ */
+@Internal
 public final class Nearest {
     private Nearest() {}
 

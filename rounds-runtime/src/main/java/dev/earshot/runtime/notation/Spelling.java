@@ -1,5 +1,6 @@
 package dev.earshot.runtime.notation;
 
+import dev.earshot.specs.api.Internal;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** Numbers, times and percentages as people type them, rewritten in the one spelling that the parsers read. */
+/**
+ * Numbers, times and percentages as people type them, rewritten in the one spelling that the parsers read.
+ *
+ * @hidden
+ */
+@Internal
 @NullMarked
 public final class Spelling {
     private static final Map<String, String> UNITS = units();

@@ -28,7 +28,11 @@ public final class ClientPort implements AutoCloseable {
      */
     private static final int MOST_STRANGERS = 64;
 
-    /** Serves one client until it is gone. */
+    /**
+     * Serves one client until it is gone.
+     *
+     * @hidden
+     */
     public interface Service {
         /** Does so. */
         void serve(Connection client) throws IOException;

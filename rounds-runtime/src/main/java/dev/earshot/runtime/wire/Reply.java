@@ -11,7 +11,11 @@ import dev.earshot.specs.api.Internal;
  */
 @Internal
 public record Reply(int group, long instance, Kind kind, int number, Object value) {
-    /** The outcome of the instance at the member. */
+    /**
+     * The outcome of the instance at the member.
+     *
+     * @hidden
+     */
     public enum Kind {
         /** It put out a result. */
         OUTPUT,

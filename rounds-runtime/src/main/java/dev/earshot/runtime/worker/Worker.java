@@ -59,7 +59,7 @@ public final class Worker implements AutoCloseable {
      *
      * @param process in whose place, such as {@code p1}
      * @param tls what {@link GroupConfig#tls} gives for it
-     * @throws RefusedException if it cannot
+     * @throws dev.earshot.runtime.core.RefusedException if it cannot
      */
     public Worker(GroupConfig config, String process, Optional<Tls> tls, Models models, int threads) {
         this.models = models;

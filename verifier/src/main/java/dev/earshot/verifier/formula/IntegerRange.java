@@ -22,7 +22,11 @@ public record IntegerRange(BigInteger low, BigInteger high) {
         return new IntegerRange(BigInteger.valueOf(low), BigInteger.valueOf(high));
     }
 
-    /** What is known of variables, and of constants and functions whatever their arguments are. */
+    /**
+     * What is known of variables, and of constants and functions whatever their arguments are.
+     *
+     * @hidden
+     */
     public interface Known {
         /** The values of the term; {@link #ALL} if nothing is known. */
         IntegerRange of(Term leaf);

@@ -27,6 +27,7 @@ public record Choice(List<String> path, String goal, List<Alternative> alternati
      *
      * @param name the witnesses tried
      * @param tasks all of them have to be proved; made when asked for
+     * @hidden
      */
     public record Alternative(String name, Supplier<List<Task>> tasks) {}
 }

@@ -31,6 +31,7 @@ public final class Unrolling {
      * @param name what reports call it
      * @param relation over the state before and after
      * @param constants what parameters are in this round, such as the number of the phase
+     * @hidden
      */
     public record Step(String name, List<Labelled> relation, Map<Function, Term> constants) {}
 

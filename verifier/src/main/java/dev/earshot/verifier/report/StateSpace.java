@@ -24,6 +24,7 @@ public record StateSpace(
      * @param values field values by process and field
      * @param parent the number of the state from which it is reached first; -1 for none
      * @param heard whom each process of the parent hears of on the way; empty for an initial state
+     * @hidden
      */
     public record State(int rounds, String title, List<List<String>> values, int parent, List<String> heard) {
         /** Copies the lists. */

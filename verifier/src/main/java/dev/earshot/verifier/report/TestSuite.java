@@ -18,7 +18,11 @@ import java.util.Optional;
  */
 @Internal
 public record TestSuite(String className, Duration time, Map<String, String> properties, List<Case> cases) {
-    /** Whether a test that does not pass has shown something wrong, or has shown nothing. */
+    /**
+     * Whether a test that does not pass has shown something wrong, or has shown nothing.
+     *
+     * @hidden
+     */
     public enum Kind {
         /** What was claimed is false. */
         FAILURE,
@@ -32,6 +36,7 @@ public record TestSuite(String className, Duration time, Map<String, String> pro
      * @param type one word for it
      * @param message a line
      * @param text all of it
+     * @hidden
      */
     public record Problem(Kind kind, String type, String message, String text) {}
 
@@ -40,6 +45,7 @@ public record TestSuite(String className, Duration time, Map<String, String> pro
      *
      * @param problem why it does not pass; empty if it does
      * @param output what else it says, ending in a newline; empty for nothing
+     * @hidden
      */
     public record Case(String name, Duration time, Optional<Problem> problem, String output) {}
 

@@ -30,7 +30,11 @@ import org.objectweb.asm.tree.MethodNode;
  */
 @Internal
 public final class ClassFiles {
-    /** A method with the class that declares it. */
+    /**
+     * A method with the class that declares it.
+     *
+     * @hidden
+     */
     public record Code(Class<?> owner, ClassNode file, MethodNode method) {
         /** As in {@code LastVoting.Collect.update}; a lambda has the name of the method around it. */
         public String name() {

@@ -52,7 +52,11 @@ public final class Unreadable extends RuntimeException {
         return tokens;
     }
 
-    /** The same at another line. */
+    /**
+     * The same at another line.
+     *
+     * @hidden
+     */
     public static final class At extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

@@ -18,7 +18,11 @@ public final class Deadline {
     private final long started = System.nanoTime();
     private final AtomicLong steps = new AtomicLong();
 
-    /** Thrown where something takes longer than it may and cannot be left half done. */
+    /**
+     * Thrown where something takes longer than it may and cannot be left half done.
+     *
+     * @hidden
+     */
     public static final class Passed extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
