@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -151,9 +152,19 @@ class ReplayTest {
 
     @Test
     void random_runs_have_the_states_of_lock_step() throws InterruptedException {
+        assertRandomRuns(12);
+    }
+
+    @Tag("heavy")
+    @Test
+    void many_random_runs_have_the_states_of_lock_step() throws InterruptedException {
+        assertRandomRuns(60);
+    }
+
+    private void assertRandomRuns(int seeds) throws InterruptedException {
         List<Protocol<?>> protocols = List.of(
                 ONE_THIRD_RULE, Protocol.of(() -> new ToyLastVoting<Integer>()), Protocol.of(() -> new ToyFloodMin(1)));
-        for (int seed = 0; seed < 60; seed++) {
+        for (int seed = 0; seed < seeds; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Protocol<?> protocol = protocols.get(seed % protocols.size());
             same(protocol, random(protocol, inputs(2 + random.nextInt(5), random), random.nextInt(40), random));
@@ -173,8 +184,18 @@ class ReplayTest {
 
     @Test
     void coins_fall_as_they_did() throws InterruptedException {
+        assertCoins(5);
+    }
+
+    @Tag("heavy")
+    @Test
+    void coins_fall_as_they_did_for_many_seeds() throws InterruptedException {
+        assertCoins(20);
+    }
+
+    private void assertCoins(int seeds) throws InterruptedException {
         Protocol<ToyBenOr> protocol = Protocol.of(ToyBenOr::new);
-        for (int seed = 0; seed < 20; seed++) {
+        for (int seed = 0; seed < seeds; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             int n = 2 + random.nextInt(4);
             List<Object> inputs = new ArrayList<>();

@@ -57,6 +57,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -291,12 +292,22 @@ class MemberTest {
     }
 
     @Test
+    void a_thousand_groups_share_frames_and_leave_nothing_live() throws Exception {
+        assertGroups(1_000);
+    }
+
+    @Tag("heavy")
+    @Test
     void ten_thousand_groups_share_frames_and_leave_nothing_live() throws Exception {
-        file("groups = 10000\nmost-instances = 10000\npolicy.timeout = 10s");
+        assertGroups(10_000);
+    }
+
+    private void assertGroups(int groups) throws Exception {
+        file("groups = " + groups + "\nmost-instances = " + groups + "\npolicy.timeout = 10s");
         start(0, 1, 2);
         members.keySet().forEach(p -> until(p, MemberStatus::isReady));
         List<CompletionStage<String>> results = new ArrayList<>();
-        for (int g = 0; g < 10_000; g++) {
+        for (int g = 0; g < groups; g++) {
             for (Member<String, String> member : members.values()) {
                 results.add(member.propose(g, 1, "g" + g));
             }
@@ -305,10 +316,12 @@ class MemberTest {
         IntStream.range(0, results.size())
                 .forEach(i -> assertThat(get(results.get(i))).isEqualTo("g" + i / 3));
         members.keySet().forEach(p -> until(p, it -> it.live() == 0));
-        assertThat(frames.get()).as("frames for 80,000 messages of rounds").isLessThan(80_000);
+        assertThat(frames.get())
+                .as("frames for %d messages of rounds", 8 * groups)
+                .isLessThan(8L * groups);
         stopAll();
         start(0);
-        assertThat(get(members.get(0).propose(9_999, 1, "other"))).isEqualTo("g9999");
+        assertThat(get(members.get(0).propose(groups - 1, 1, "other"))).isEqualTo("g" + (groups - 1));
     }
 
     @Test
@@ -474,6 +487,7 @@ class MemberTest {
         assertThatThrownBy(() -> get(stuck)).isInstanceOf(NoResultException.class);
     }
 
+    @Tag("heavy")
     @Test
     void results_that_would_outgrow_a_checkpoint_are_forgotten_early() throws Exception {
         file(1, "");

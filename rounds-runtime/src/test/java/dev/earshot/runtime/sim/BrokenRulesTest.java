@@ -34,13 +34,12 @@ class BrokenRulesTest {
                 .disorder(150);
     }
 
-    /** How many of the seeds give a run that is not the lock-step run of its heard-of sets. */
-    private static <P extends RoundProcess<?, ?>> long misfits(Protocol<P> protocol, Fault fault) {
+    /** Whether some seed gives a run that is not the lock-step run of its heard-of sets. */
+    private static <P extends RoundProcess<?, ?>> boolean misfits(Protocol<P> protocol, Fault fault) {
         return LongStream.range(0, SEEDS)
-                .filter(seed -> Conformance.difference(
+                .anyMatch(seed -> Conformance.difference(
                                 protocol, run(protocol, fault, seed).record())
-                        .isPresent())
-                .count();
+                        .isPresent());
     }
 
     private final Protocol<ToyOneThirdRule<Integer>> oneThird = Protocol.of(() -> new ToyOneThirdRule<Integer>());
@@ -49,39 +48,39 @@ class BrokenRulesTest {
 
     @Test
     void a_plain_machine_that_breaks_no_rule_conforms() {
-        assertThat(misfits(oneThird, Fault.NONE)).isZero();
-        assertThat(misfits(lastVoting, Fault.NONE)).isZero();
-        assertThat(misfits(uniform, Fault.NONE)).isZero();
+        assertThat(misfits(oneThird, Fault.NONE)).isFalse();
+        assertThat(misfits(lastVoting, Fault.NONE)).isFalse();
+        assertThat(misfits(uniform, Fault.NONE)).isFalse();
     }
 
     @Test
     void a_machine_that_uses_late_messages_is_found() {
-        assertThat(misfits(oneThird, Fault.USES_LATE_MESSAGES)).isPositive();
+        assertThat(misfits(oneThird, Fault.USES_LATE_MESSAGES)).isTrue();
     }
 
     @Test
     void a_machine_that_uses_early_messages_is_found() {
-        assertThat(misfits(oneThird, Fault.USES_EARLY_MESSAGES)).isPositive();
+        assertThat(misfits(oneThird, Fault.USES_EARLY_MESSAGES)).isTrue();
     }
 
     @Test
     void a_machine_that_jumps_over_updates_is_found() {
-        assertThat(misfits(lastVoting, Fault.JUMPS_OVER_UPDATES)).isPositive();
+        assertThat(misfits(lastVoting, Fault.JUMPS_OVER_UPDATES)).isTrue();
     }
 
     @Test
     void a_machine_that_sends_after_updating_is_found() {
-        assertThat(misfits(oneThird, Fault.SENDS_AFTER_UPDATING)).isPositive();
+        assertThat(misfits(oneThird, Fault.SENDS_AFTER_UPDATING)).isTrue();
     }
 
     @Test
     void a_machine_that_counts_duplicates_is_found() {
-        assertThat(misfits(oneThird, Fault.COUNTS_DUPLICATES)).isPositive();
+        assertThat(misfits(oneThird, Fault.COUNTS_DUPLICATES)).isTrue();
     }
 
     @Test
     void a_waiting_algorithm_whose_machine_does_not_wait_conforms_but_breaks_its_claims() {
-        assertThat(misfits(uniform, Fault.DOES_NOT_WAIT)).isZero();
+        assertThat(misfits(uniform, Fault.DOES_NOT_WAIT)).isFalse();
 
         Optional<BrokenRun> broken = LongStream.range(0, SEEDS)
                 .mapToObj(
@@ -99,21 +98,19 @@ class BrokenRulesTest {
 
     @Test
     void a_record_that_leaves_out_a_heard_process_does_not_conform() {
-        long misfits = LongStream.range(0, SEEDS)
-                .filter(seed -> {
-                    var record = new SeededRun<>(
-                                    oneThird,
-                                    List.of(2, 1, 0),
-                                    RoundPolicy.timeout(Duration.ofMillis(1)),
-                                    seed,
-                                    Driven::machine)
-                            .disorder(100)
-                            .record();
-                    return Conformance.difference(oneThird, Corrupted.heardOfFewer(record))
-                            .isPresent();
-                })
-                .count();
+        boolean misfits = LongStream.range(0, SEEDS).anyMatch(seed -> {
+            var record = new SeededRun<>(
+                            oneThird,
+                            List.of(2, 1, 0),
+                            RoundPolicy.timeout(Duration.ofMillis(1)),
+                            seed,
+                            Driven::machine)
+                    .disorder(100)
+                    .record();
+            return Conformance.difference(oneThird, Corrupted.heardOfFewer(record))
+                    .isPresent();
+        });
 
-        assertThat(misfits).isPositive();
+        assertThat(misfits).isTrue();
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** The crown test: a run under any faults is, process by process, the lock-step run of its heard-of sets. */
 class ConformanceTest {
-    private static final int SEEDS = Integer.getInteger("earshot.seeds", 400);
+    private static final int SEEDS = Integer.getInteger("earshot.seeds", 144);
     private static final List<CatchUp> MODES = List.of(CatchUp.onFirst(), CatchUp.after(2), CatchUp.never());
     private static final List<Closing> CLOSINGS = List.of(
             Closing.ENOUGH,
@@ -56,13 +56,17 @@ class ConformanceTest {
     private final long[] causes = new long[Cause.values().length];
     private Counters.Counts counts = new Counters.Counts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
+    int seeds() {
+        return SEEDS;
+    }
+
     private interface Inputs {
         Object draw(SplittableRandom random);
     }
 
     /** Runs all seeds, and looks at each run. */
     private <P extends RoundProcess<?, ?>> void runs(Protocol<P> protocol, Inputs inputs, int most, Look<P> look) {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed = 0; seed < seeds(); seed++) {
             SplittableRandom random = new SplittableRandom(~seed);
             int n = 2 + random.nextInt(most - 1);
             List<Object> values = new ArrayList<>();
@@ -212,7 +216,7 @@ class ConformanceTest {
     void the_seeds_are_enough_for_every_rule_of_closing_with_every_timeout() {
         assertThat(CLOSINGS).hasSize(8);
         assertThat(TIMEOUTS).hasSize(9);
-        assertThat(SEEDS).isGreaterThanOrEqualTo(CLOSINGS.size() * TIMEOUTS.size());
+        assertThat(seeds()).isGreaterThanOrEqualTo(CLOSINGS.size() * TIMEOUTS.size());
     }
 
     @Test

@@ -38,7 +38,9 @@ import org.junit.jupiter.api.Test;
 
 /** The crown test once more, for whole simulations under networks in which anything goes wrong and every policy. */
 class SimulatedConformanceTest {
-    private static final int SEEDS = Integer.getInteger("earshot.seeds", 450);
+    /** Enough for every rule of closing to meet every timeout. */
+    private static final int SEEDS = Integer.getInteger("earshot.seeds", 126);
+
     private static final long LIMIT = 500_000_000;
     private static final List<String> TIMEOUTS = List.of(
             "10ms",
@@ -58,9 +60,6 @@ class SimulatedConformanceTest {
             Closing.first(2),
             Closing.quorum(),
             Closing.moreThan(2, 3));
-    /** So many seeds run over a transport that makes bytes of all that is sent, too. */
-    private static final int OVER_BYTES = SEEDS / 5;
-
     private static final List<CatchUp> CATCH_UPS = List.of(CatchUp.onFirst(), CatchUp.after(2), CatchUp.never());
 
     private final long[] causes = new long[Cause.values().length];
@@ -71,6 +70,10 @@ class SimulatedConformanceTest {
     private int refuted;
 
     private UnaryOperator<Transport> through = UnaryOperator.identity();
+
+    int seeds() {
+        return SEEDS;
+    }
 
     private interface Input {
         Object draw(SplittableRandom random);
@@ -103,10 +106,11 @@ class SimulatedConformanceTest {
     }
 
     private <P extends RoundProcess<?, ?>> void run(Protocol<P> protocol, Input input, boolean synchronous) {
-        run(protocol, input, synchronous, SEEDS);
+        run(protocol, input, synchronous, seeds());
         MessageCodec codec = MessageCodec.of(protocol);
         through = transport -> new SerialisingTransport(codec, transport);
-        run(protocol, input, synchronous, OVER_BYTES);
+        // a fifth of the seeds run again, over a transport that serialises all that is sent
+        run(protocol, input, synchronous, seeds() / 5);
     }
 
     private <P extends RoundProcess<?, ?>> void run(Protocol<P> protocol, Input input, boolean synchronous, int seeds) {
@@ -133,7 +137,7 @@ class SimulatedConformanceTest {
         assertThat(causes).doesNotContain(0);
         assertThat(counts.late()).isPositive();
         assertThat(counts.duplicate()).isPositive();
-        assertThat(decided).isGreaterThan(SEEDS / 3);
+        assertThat(decided).isGreaterThan(seeds() / 3);
         assertThat(restarted).isPositive();
     }
 

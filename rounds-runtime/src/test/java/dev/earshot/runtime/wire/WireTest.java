@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WireTest {
@@ -85,10 +86,20 @@ class WireTest {
     }
 
     @Test
-    void a_million_mutated_frames_are_refused_or_have_the_token_and_the_declared_types() {
+    void mutated_frames_are_refused_or_have_the_token_and_the_declared_types() {
+        assertMutatedFrames(50_000);
+    }
+
+    @Tag("heavy")
+    @Test
+    void so_are_a_million() {
+        assertMutatedFrames(1_000_000);
+    }
+
+    private void assertMutatedFrames(int count) {
         List<byte[]> frames = frames();
         int refused = 0;
-        for (long seed = 0; seed < 1_000_000; seed++) {
+        for (long seed = 0; seed < count; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             byte[] sound = frames.get(random.nextInt(frames.size()));
             byte[] bytes =
@@ -110,7 +121,7 @@ class WireTest {
                 throw new AssertionError("seed " + seed, e);
             }
         }
-        assertThat(refused).isBetween(100_000, 900_000);
+        assertThat(refused).isBetween(count / 10, count / 10 * 9);
     }
 
     @Test

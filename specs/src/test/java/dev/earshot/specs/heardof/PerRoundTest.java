@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -178,7 +179,18 @@ class PerRoundTest {
     @ParameterizedTest
     @MethodSource("cases")
     void what_is_generated_satisfies_the_definition(Case it) {
-        for (int seed = 0; seed < 2000; seed++) {
+        assertGenerated(it, 100);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("cases")
+    void what_many_seeds_generate_satisfies_the_definition(Case it) {
+        assertGenerated(it, 2000);
+    }
+
+    private void assertGenerated(Case it, int seeds) {
+        for (int seed = 0; seed < seeds; seed++) {
             Random random = new Random(seed);
             int n = seed % 100 == 0 ? 65 + random.nextInt(70) : 1 + random.nextInt(9);
             int f = random.nextInt(n + 1);

@@ -32,22 +32,41 @@ class CodeIdentityTest {
 
     /** The identity of the class {@code Asking}, compiled in a folder of this name with all that stands beside it. */
     private String identity(String name, String code, Path... more) throws IOException, ClassNotFoundException {
-        return identityOf("Asking", name, code, more);
+        List<Path> sources = new ArrayList<>(List.of(more));
+        sources.add(Files.writeString(folder.resolve("Asking.java"), code));
+        return identityOf("Asking", compile(name, sources));
     }
 
-    private String identityOf(String asked, String name, String code, Path... more)
+    /** The identity of the asked class in each of the codes, which one run of javac compiles, a package each. */
+    private List<String> identities(String asked, String name, List<String> codes, String answer)
             throws IOException, ClassNotFoundException {
+        List<Path> sources = new ArrayList<>();
+        for (int i = 0; i < codes.size(); i++) {
+            Path source = Files.createDirectories(folder.resolve("p" + i)).resolve("Asking.java");
+            sources.add(Files.writeString(
+                    source, "package p" + i + "; " + codes.get(i).replace("ANSWER", answer)));
+        }
+        Path classes = compile(name, sources);
+        List<String> identities = new ArrayList<>();
+        for (int i = 0; i < codes.size(); i++) {
+            identities.add(identityOf("p" + i + "." + asked, classes));
+        }
+        return identities;
+    }
+
+    private Path compile(String name, List<Path> sources) throws IOException {
         Path classes = Files.createDirectories(folder.resolve(name));
-        Path source = Files.writeString(folder.resolve("Asking.java"), code);
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             List<String> options = List.of("-d", classes.toString(), "-proc:none");
-            List<Path> sources = new ArrayList<>(List.of(more));
-            sources.add(source);
             assertThat(compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
                             .call())
                     .isTrue();
         }
+        return classes;
+    }
+
+    private String identityOf(String asked, Path classes) throws IOException, ClassNotFoundException {
         try (URLClassLoader loader = new URLClassLoader(
                 new URL[] {classes.toUri().toURL()}, getClass().getClassLoader())) {
             return CodeIdentity.of(loader.loadClass(asked));
@@ -65,8 +84,7 @@ class CodeIdentityTest {
 
     @Test
     void a_class_that_only_a_type_names_belongs_to_the_identity() throws IOException, ClassNotFoundException {
-        int looked = 0;
-        for (String naming : List.of(
+        List<String> namings = List.of(
                 "private Helper field;",
                 "static void given(int i, Helper[] one) { }",
                 "abstract static class Nested { abstract java.util.List<? extends Helper> all(); }",
@@ -75,49 +93,54 @@ class CodeIdentityTest {
                 "@Named(word = Word.HELPER) int named;",
                 "Object made() { return (java.util.function.Supplier<Object>) Helper::new; }",
                 "Object[] made() { return new Helper[0][]; }",
-                "static class Helped extends Helper { }")) {
-            String code = """
+                "static class Helped extends Helper { }");
+        String code = """
                     class Asking { NAMING }
                     class Outer<T> { class Helper { int answer() { return ANSWER; } } }
                     class Helper { int answer() { return ANSWER; } }
                     enum Word { HELPER; int answer() { return ANSWER; } }
                     @interface Marked { Class<?> value(); }
                     @interface Named { Word word(); }
-                    """.replace("NAMING", naming);
+                    """;
+        List<String> codes =
+                namings.stream().map(naming -> code.replace("NAMING", naming)).toList();
 
-            String one = identity("one", code.replace("ANSWER", "1"));
+        List<String> one = identities("Asking", "one", codes, "1");
+        List<String> two = identities("Asking", "two", codes, "2");
 
-            assertThat(identity("same", code.replace("ANSWER", "1"))).as(naming).isEqualTo(one);
-            assertThat(identity("two", code.replace("ANSWER", "2"))).as(naming).isNotEqualTo(one);
-            looked++;
+        assertThat(identities("Asking", "same", codes, "1")).hasSize(9).isEqualTo(one);
+        for (int i = 0; i < namings.size(); i++) {
+            assertThat(two.get(i)).as(namings.get(i)).isNotEqualTo(one.get(i));
         }
-        assertThat(looked).isEqualTo(9);
     }
 
     @Test
     void a_class_around_a_nested_one_belongs_to_the_identity_if_something_of_it_is_used()
             throws IOException, ClassNotFoundException {
-        int looked = 0;
-        for (String using : List.of(
+        List<String> uses = List.of(
                 "class Nested implements Asking { }",
                 "class Nested { static int asked() { return Asking.answer(); } }",
                 "class Nested { Asking around; }",
-                "class Nested { }")) {
-            String code = """
+                "class Nested { }");
+        String code = """
                     interface Asking {
                         default int kind() { return ANSWER; }
                         static int answer() { return ANSWER; }
                         USING
                     }
-                    """.replace("USING", using);
+                    """;
+        List<String> codes =
+                uses.stream().map(using -> code.replace("USING", using)).toList();
 
-            String one = identityOf("Asking$Nested", "one", code.replace("ANSWER", "1"));
-            String two = identityOf("Asking$Nested", "two", code.replace("ANSWER", "2"));
+        List<String> one = identities("Asking$Nested", "one", codes, "1");
+        List<String> two = identities("Asking$Nested", "two", codes, "2");
 
-            assertThat(two.equals(one)).as(using).isEqualTo(using.equals("class Nested { }"));
-            looked++;
+        assertThat(one).hasSize(4);
+        for (int i = 0; i < uses.size(); i++) {
+            assertThat(two.get(i).equals(one.get(i)))
+                    .as(uses.get(i))
+                    .isEqualTo(uses.get(i).equals("class Nested { }"));
         }
-        assertThat(looked).isEqualTo(4);
     }
 
     @Test

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -60,7 +61,18 @@ class SamplerTest {
     @ParameterizedTest
     @MethodSource("right")
     void claims_of_a_right_algorithm_hold_and_all_it_says_is_reachable_is_reached(Protocol<?> protocol) {
-        for (int n = 2; n <= 5; n++) {
+        assertRight(protocol, 2, 3);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("right")
+    void so_it_is_in_larger_groups(Protocol<?> protocol) {
+        assertRight(protocol, 4, 5);
+    }
+
+    private void assertRight(Protocol<?> protocol, int from, int to) {
+        for (int n = from; n <= to; n++) {
             Sample sample = Sampler.of(protocol, n).runs(300).sample();
 
             assertThat(sample.failure()).isEmpty();

@@ -403,7 +403,7 @@ class ExperimentRunnerTest {
     @Test
     void an_instance_in_which_code_throws_is_refuted_with_its_run_on_either_engine() throws Exception {
         for (String engine : List.of("simulated", "akka")) {
-            Experiment experiment = Toys.read("protocol: Waiting\nn: 2\ndelay: none\ntimeout: 20ms\nlimit: 1s\n"
+            Experiment experiment = Toys.read("protocol: Waiting\nn: 2\ndelay: none\ntimeout: 20ms\nlimit: 100ms\n"
                     + "instances: 2\nrepetitions: 1\nengine: " + engine + "\n");
             List<Run> runs = ExperimentRunner.run(experiment, folder.resolve(engine), 1, (done, all, earlier) -> {});
 

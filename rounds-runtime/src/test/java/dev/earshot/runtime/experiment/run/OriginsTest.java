@@ -16,7 +16,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,15 +51,33 @@ class OriginsTest {
     @TempDir
     Path folder;
 
+    /** The classes as they are before a change. */
+    @TempDir
+    static Path original;
+
+    @BeforeAll
+    static void compile() throws IOException {
+        compile(original, POLICY, PROTOCOL);
+    }
+
     @BeforeEach
-    void write() throws IOException {
-        write(POLICY, PROTOCOL, "5");
+    void copy() throws IOException {
+        try (Stream<Path> files = Files.list(original)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, folder.resolve(file.getFileName()));
+            }
+        }
+        Files.writeString(folder.resolve("delays.csv"), "5\n");
     }
 
     private void write(String policy, String protocol, String delay) throws IOException {
+        compile(folder, policy, protocol);
+        Files.writeString(folder.resolve("delays.csv"), delay + "\n");
+    }
+
+    private static void compile(Path folder, String policy, String protocol) throws IOException {
         Path policyFile = Files.writeString(folder.resolve("Policy.java"), policy);
         Path protocolFile = Files.writeString(folder.resolve("Own.java"), protocol);
-        Files.writeString(folder.resolve("delays.csv"), delay + "\n");
         int exit = ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-proc:none", "-d", "" + folder, "" + policyFile, "" + protocolFile);
         assertThat(exit).isZero();
@@ -88,7 +108,7 @@ class OriginsTest {
     @Test
     void runs_on_akka_go_on_while_all_they_come_from_is_the_same() throws Exception {
         run(1);
-        write();
+        write(POLICY, PROTOCOL, "5");
 
         assertThat(run(2)).hasSize(2);
     }
