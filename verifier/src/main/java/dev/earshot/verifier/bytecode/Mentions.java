@@ -5,9 +5,14 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -31,37 +36,50 @@ final class Mentions {
     private static final Set<String> KNOWN =
             Set.of("dev/earshot/specs", "dev/earshot/specs/heardof", "dev/earshot/specs/lockstep");
 
-    private final ClassLoader loader;
-    private final Set<String> seen = new HashSet<>();
-    private final Deque<String> left = new ArrayDeque<>();
+    /** By loader and class name. An algorithm that is nested in a test refers to hundreds of classes of libraries. */
+    private static final Map<ClassLoader, Map<String, Mentions>> READ =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** The classes that one class file names, in its order. */
+    private final Set<String> named = new LinkedHashSet<>();
+
     private final Set<Object> found = new HashSet<>();
 
-    private Mentions(ClassLoader loader) {
-        this.loader = loader;
-    }
+    private Mentions() {}
 
     /** Integers as {@code Long}, texts as {@code String}. */
     static Set<Object> of(Protocol<?> protocol) {
-        Mentions mentions = new Mentions(protocol.type().getClassLoader());
-        mentions.name(Type.getInternalName(protocol.type()));
+        ClassLoader loader = protocol.type().getClassLoader();
+        Map<String, Mentions> files = READ.computeIfAbsent(loader, any -> new ConcurrentHashMap<>());
+        Mentions roots = new Mentions();
+        roots.name(Type.getInternalName(protocol.type()));
         for (Claim<?> claim : protocol.spec().claims()) {
-            mentions.name(claim.where().getClassName().replace('.', '/'));
+            roots.name(claim.where().getClassName().replace('.', '/'));
         }
-        while (!mentions.left.isEmpty() && mentions.seen.size() <= CLASSES) {
-            mentions.read(mentions.left.remove());
+        Set<String> seen = new HashSet<>(roots.named);
+        Deque<String> left = new ArrayDeque<>(roots.named);
+        Set<Object> constants = new HashSet<>();
+        while (!left.isEmpty() && seen.size() <= CLASSES) {
+            Mentions file = files.computeIfAbsent(left.remove(), name -> new Mentions().read(loader, name));
+            constants.addAll(file.found);
+            for (String name : file.named) {
+                if (seen.add(name)) {
+                    left.add(name);
+                }
+            }
         }
-        return Set.copyOf(mentions.found);
+        return Set.copyOf(constants);
     }
 
     private void name(String internal) {
         String name = internal.replaceAll("^\\[+L?|;$", "");
         boolean known = name.lastIndexOf('/') > 0 && KNOWN.contains(name.substring(0, name.lastIndexOf('/')));
-        if (!known && !name.startsWith("java/") && seen.add(name)) {
-            left.add(name);
+        if (!known && !name.startsWith("java/")) {
+            named.add(name);
         }
     }
 
-    private void read(String name) {
+    private Mentions read(ClassLoader loader, String name) {
         String resource = name + ".class";
         boolean ofJdk = ClassLoader.getPlatformClassLoader().getResource(resource) != null;
         try (InputStream bytes = ofJdk || loader == null ? null : loader.getResourceAsStream(resource)) {
@@ -76,6 +94,7 @@ final class Mentions {
         } catch (IOException | IllegalArgumentException e) {
             // what is needed of it is read again, and refused there
         }
+        return this;
     }
 
     /** The classes that the class file names in its pool of constants. */
