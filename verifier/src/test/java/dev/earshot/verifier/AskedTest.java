@@ -94,7 +94,7 @@ class AskedTest {
 
     @Test
     void a_claim_that_is_false_is_told_before_anything_is_proved() {
-        Report report = verified(Options.usual(), Set.of());
+        Report report = verified(ToyBudget.options(), Set.of());
 
         assertThat(told.get(0)).isEqualTo("all hold one value n=2 rounds=0");
         assertThat(told).filteredOn(each -> !each.equals("decided")).hasSize(1);
@@ -105,7 +105,7 @@ class AskedTest {
 
     @Test
     void of_a_claim_that_is_asked_for_all_is_said_that_it_rests_on_and_nothing_of_others() {
-        Report report = verified(Options.usual(), Set.of("values sink"));
+        Report report = verified(ToyBudget.options(), Set.of("values sink"));
 
         assertThat(report.claims()).extracting(ClaimReport::name).containsExactly("values are inputs", "values sink");
         assertThat(report.claims()).allMatch(claim -> claim.verdict() instanceof Verdict.Proved);
@@ -114,15 +114,15 @@ class AskedTest {
                         "only some claims were asked for, and the invariants, on which they rest: nothing is said of 2"
                                 + " others");
         assertThat(report.exitCode()).isZero();
-        assertThatThrownBy(() -> verified(Options.usual(), Set.of("values rise")))
+        assertThatThrownBy(() -> verified(ToyBudget.options(), Set.of("values rise")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("Sinking has no claim \"values rise\"");
     }
 
     @Test
     void who_wants_to_know_of_mistakes_only_gets_the_same_run_and_no_proof() {
-        Report quick = verified(Options.usual().quickly(), Set.of());
-        Report whole = verified(Options.usual(), Set.of());
+        Report quick = verified(ToyBudget.options().quickly(), Set.of());
+        Report whole = verified(ToyBudget.options(), Set.of());
 
         assertThat(((Verdict.Refuted) verdict(quick, "all hold one value"))
                         .trace()
@@ -139,14 +139,14 @@ class AskedTest {
 
     @Test
     void where_no_mistake_is_found_and_no_proof_is_looked_for_nothing_is_decided() {
-        Report report = verified(Options.usual().quickly(), Set.of("values sink"));
+        Report report = verified(ToyBudget.options().quickly(), Set.of("values sink"));
 
         assertThat(report.exitCode()).isEqualTo(2);
     }
 
     @Test
     void a_claim_that_is_false_of_every_state_leaves_the_others_to_be_looked_at() {
-        Report report = new Verifier().verify(Protocol.of(Sinking::new, spec -> {
+        Report report = ToyBudget.verifier().verify(Protocol.of(Sinking::new, spec -> {
             spec.step("phases stay", (before, after) -> before.phase() == after.phase());
             spec.step(
                     "coordinators stay",

@@ -47,7 +47,7 @@ class BranchesTest {
 
     @Test
     void a_branch_that_only_large_groups_take_is_not_said_to_be_never_taken() {
-        Report report = new Verifier().verify(Protocol.of(Crowd::new, spec -> {
+        Report report = ToyBudget.verifier().verify(Protocol.of(Crowd::new, spec -> {
             spec.assume(PerRound.majority());
             spec.invariant("anything", g -> true);
         }));

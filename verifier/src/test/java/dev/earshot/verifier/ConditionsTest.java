@@ -112,7 +112,7 @@ class ConditionsTest {
 
     @Test
     void an_assumption_that_may_throw_leaves_nothing_proved() {
-        Report report = new Verifier().verify(Protocol.of(Listening::new, spec -> {
+        Report report = ToyBudget.verifier().verify(Protocol.of(Listening::new, spec -> {
             spec.assume("known", g -> g.forAll(p -> p.smallest.isEmpty() || g.exists(q -> q.smallest.get() > 0)));
             spec.invariant("phases count from 0", g -> g.phase() >= 0);
         }));

@@ -105,7 +105,7 @@ class EnoughTest {
     }
 
     private static <P extends Toy> Report report(Supplier<P> process, Specification<P> claims) {
-        return new Verifier().verify(Protocol.of(process, claims));
+        return ToyBudget.verifier().verify(Protocol.of(process, claims));
     }
 
     private static <P extends Toy> Specification<P> amongMajorities() {

@@ -8,7 +8,6 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.ThrowingClaimsTest.Sure;
-import dev.earshot.verifier.bytecode.Reader;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -22,7 +21,7 @@ class GoodRoundReplayTest {
                         .when(PerRound.complete())
                         .then("sure", g -> g.forAll(p -> p.isSure)));
 
-        Report report = new Verifier(Options.usual().validating(50), Progress.none(), Reader.create()).verify(protocol);
+        Report report = ToyBudget.verifier(50).verify(protocol);
 
         assertThat(report.claims().get(0).verdict()).isInstanceOfSatisfying(Verdict.NotInductive.class, verdict -> {
             Trace step = verdict.step();

@@ -73,7 +73,7 @@ class GroupsTest {
     }
 
     private static Report verified(Condition<Idle> constraint) {
-        return new Verifier().verify(Protocol.of(Idle::new, (Spec<Idle> spec) -> {
+        return ToyBudget.verifier().verify(Protocol.of(Idle::new, (Spec<Idle> spec) -> {
             spec.constrain("as many as that", constraint);
             spec.invariant("nobody is crowded", g -> g.none(p -> p.crowded));
         }));
@@ -85,7 +85,7 @@ class GroupsTest {
 
     @Test
     void premises_are_possible_if_only_larger_groups_satisfy_them() {
-        Report wanted = new Verifier().verify(Protocol.of(Wanted.class, Map.of("k", 7)));
+        Report wanted = ToyBudget.verifier().verify(Protocol.of(Wanted.class, Map.of("k", 7)));
 
         assertThat(wanted.claims().get(0).verdict().strength())
                 .isEqualTo("PROVED for all n with: more than are wanted");
@@ -116,7 +116,7 @@ class GroupsTest {
 
     @Test
     void what_is_possible_for_one_process_is_not_for_three_if_there_are_no_more() {
-        Report report = new Verifier().verify(Protocol.of(Idle::new, (Spec<Idle> spec) -> {
+        Report report = ToyBudget.verifier().verify(Protocol.of(Idle::new, (Spec<Idle> spec) -> {
             spec.constrain("at most three", p -> p.n() <= 3);
             spec.termination("all are crowded")
                     .when("nobody else is there", g -> g.n() == 1)

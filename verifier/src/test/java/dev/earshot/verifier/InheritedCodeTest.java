@@ -84,12 +84,11 @@ class InheritedCodeTest {
                             p -> init.at(p).x == p.x && (!p.decided() || p.decided(now.at(p.rotating(0)).x))));
             spec.property("agreement", Consensus.agreement());
         });
-        return new Verifier()
-                .verify(protocol).claims().stream()
-                        .filter(it -> it.name().equals("agreement"))
-                        .findFirst()
-                        .orElseThrow()
-                        .verdict();
+        return ToyBudget.verifier().verify(protocol).claims().stream()
+                .filter(it -> it.name().equals("agreement"))
+                .findFirst()
+                .orElseThrow()
+                .verdict();
     }
 
     @Test
@@ -102,7 +101,7 @@ class InheritedCodeTest {
     void what_is_not_defined_in_inherited_code_is_told_at_the_line_that_calls_it() {
         Protocol<Rash> protocol = Protocol.of(Rash::new, spec -> spec.invariant("0 <= phase", g -> g.phase() >= 0));
 
-        Report report = new Verifier().verify(protocol);
+        Report report = ToyBudget.verifier().verify(protocol);
 
         assertThat(report.claims())
                 .filteredOn(it -> it.kind().equals("definedness"))
@@ -157,7 +156,7 @@ class InheritedCodeTest {
         Protocol<Silent<Integer>> protocol =
                 Protocol.of(Silent::new, spec -> spec.invariant("nobody decides", g -> g.none(p -> p.decided())));
 
-        assertThat(new Verifier().verify(protocol).claims())
+        assertThat(ToyBudget.verifier().verify(protocol).claims())
                 .filteredOn(it -> it.name().equals("nobody decides"))
                 .singleElement()
                 .satisfies(it -> assertThat(it.verdict()).isInstanceOf(Verdict.Proved.class));

@@ -126,12 +126,11 @@ class OutputTest {
                             || g.existsValue(p -> p.x, v -> g.forAll(p -> v <= p.x && (!p.decided || p.x == v))));
             Consensus.claim(spec, p -> p.x);
         });
-        return new Verifier()
-                .verify(protocol).claims().stream()
-                        .filter(it -> it.name().equals(claim))
-                        .findFirst()
-                        .orElseThrow()
-                        .verdict();
+        return ToyBudget.verifier().verify(protocol).claims().stream()
+                .filter(it -> it.name().equals(claim))
+                .findFirst()
+                .orElseThrow()
+                .verdict();
     }
 
     @Test
@@ -157,7 +156,7 @@ class OutputTest {
         Protocol<Careless> protocol =
                 Protocol.of(Careless::new, spec -> spec.invariant("0 <= phase", g -> g.phase() >= 0));
 
-        Report report = new Verifier().verify(protocol);
+        Report report = ToyBudget.verifier().verify(protocol);
 
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.claims())
@@ -176,7 +175,8 @@ class OutputTest {
 
     @Test
     void a_result_that_cannot_be_read_leaves_open_whether_it_throws() {
-        Report report = new Verifier().verify(Protocol.of(Talking::new, spec -> spec.property("one", g -> g.n() > 0)));
+        Report report =
+                ToyBudget.verifier().verify(Protocol.of(Talking::new, spec -> spec.property("one", g -> g.n() > 0)));
 
         assertThat(report.exitCode()).isEqualTo(2);
         assertThat(report.claims())

@@ -277,7 +277,7 @@ class RangesTest {
     }
 
     private static <P extends Toy> Report verified(Supplier<P> process, String name, StateClaim<P> invariant) {
-        return new Verifier().verify(Protocol.of(process, spec -> spec.invariant(name, invariant)));
+        return ToyBudget.verifier().verify(Protocol.of(process, spec -> spec.invariant(name, invariant)));
     }
 
     private static Verdict verdict(Report report, String claim) {
@@ -299,7 +299,7 @@ class RangesTest {
 
     @Test
     void a_constant_that_overflows_for_some_parameters_leaves_nothing_proved() {
-        Report report = new Verifier().verify(Protocol.of(Scaled.class, Map.of("f", 1)));
+        Report report = ToyBudget.verifier().verify(Protocol.of(Scaled.class, Map.of("f", 1)));
 
         assertThat(verdict(report, "never negative").isGood()).isFalse();
         assertThat(report.exitCode()).isEqualTo(2);

@@ -62,7 +62,7 @@ class ReasonsTest {
                 spec.property("somebody is below all", g -> g.exists(p -> g.forAll(q -> p.least < q.least)));
             }
         });
-        return Reasons.of(Reader.create(), protocol, Options.usual(), Progress.none());
+        return Reasons.of(Reader.create(), protocol, ToyBudget.options(), Progress.none());
     }
 
     @Test

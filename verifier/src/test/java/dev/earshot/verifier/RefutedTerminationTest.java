@@ -11,7 +11,6 @@ import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.bytecode.Reader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -50,8 +49,7 @@ class RefutedTerminationTest {
     }
 
     private static List<Verdict> verdicts(Specification<Least> claims, String... names) {
-        Report report = new Verifier(Options.usual().validating(20), Progress.none(), Reader.create())
-                .verify(Protocol.of(Least::new, claims));
+        Report report = ToyBudget.verifier(20).verify(Protocol.of(Least::new, claims));
         return report.claims().stream()
                 .filter(claim -> List.of(names).contains(claim.name()))
                 .map(ClaimReport::verdict)

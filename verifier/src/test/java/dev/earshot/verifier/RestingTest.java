@@ -60,7 +60,7 @@ class RestingTest {
     }
 
     private static Report verified(Specification<Counting> specification) {
-        return new Verifier().verify(Protocol.of(Counting::new, specification));
+        return ToyBudget.verifier().verify(Protocol.of(Counting::new, specification));
     }
 
     private static ClaimReport claim(Report report, String name) {
@@ -139,7 +139,7 @@ class RestingTest {
                 .then("many are done", g -> g.forAll(p -> p.steps >= 3));
         Protocol<Counting> protocol = Protocol.of(Counting::new, specification);
 
-        for (Options options : List.of(Options.usual(), Options.usual().quickly())) {
+        for (Options options : List.of(ToyBudget.options(), ToyBudget.options().quickly())) {
             Report report =
                     new Verifier(options, Progress.none(), Reader.create(), ProofStore.in(folder)).verify(protocol);
 
@@ -232,7 +232,7 @@ class RestingTest {
 
     @Test
     void nothing_is_said_to_hold_below_a_claim_that_is_refuted() {
-        Report report = new Verifier(Options.usual().validating(20), Progress.none(), Reader.create())
+        Report report = ToyBudget.verifier(20)
                 .verify(Protocol.of(OutputTest.Assenting::new, (Spec<OutputTest.Assenting> spec) -> {
                     spec.invariant("nobody decides", g -> g.none(p -> p.decided()));
                     spec.property("not all decide", g -> g.exists(p -> !p.decided()));

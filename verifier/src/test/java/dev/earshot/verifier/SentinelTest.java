@@ -146,7 +146,7 @@ class SentinelTest {
 
     @Test
     void a_claim_about_the_end_of_long_is_proved_or_refuted_by_a_run() {
-        Report report = new Verifier().verify(Protocol.of(OfLong::new, spec -> {
+        Report report = ToyBudget.verifier().verify(Protocol.of(OfLong::new, spec -> {
             spec.invariant("heard", g -> g.forAll(p -> p.best == Long.MAX_VALUE || g.exists(q -> q.x <= p.best)));
             spec.property("never 7", g -> g.none(p -> p.best == 7));
         }));
@@ -156,7 +156,7 @@ class SentinelTest {
 
     @Test
     void a_claim_about_the_end_of_int_is_proved_or_refuted_by_a_run() {
-        Report report = new Verifier().verify(Protocol.of(OfInt::new, spec -> {
+        Report report = ToyBudget.verifier().verify(Protocol.of(OfInt::new, spec -> {
             spec.invariant("heard", g -> g.forAll(p -> p.best == Integer.MAX_VALUE || g.exists(q -> q.x <= p.best)));
             spec.property("never 7", g -> g.none(p -> p.best == 7));
         }));
@@ -166,7 +166,7 @@ class SentinelTest {
 
     @Test
     void a_sentinel_of_long_is_no_input_of_int() {
-        Report report = new Verifier().verify(Protocol.of(Stamped::new, spec -> {
+        Report report = ToyBudget.verifier().verify(Protocol.of(Stamped::new, spec -> {
             spec.invariant("stamped", g -> g.forAll(p -> p.last == Long.MIN_VALUE || p.last >= 0));
             spec.property("never 1", g -> g.none(p -> p.last == 1));
         }));
@@ -176,7 +176,7 @@ class SentinelTest {
 
     @Test
     void a_claim_that_adds_to_the_end_of_long_is_left_open() {
-        Report report = new Verifier().verify(Protocol.of(OfLong::new, spec -> {
+        Report report = ToyBudget.verifier().verify(Protocol.of(OfLong::new, spec -> {
             spec.invariant("next", g -> g.forAll(p -> p.best == Long.MAX_VALUE || Math.max(p.best + 1, p.x) > p.best));
         }));
 

@@ -10,7 +10,6 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,12 +46,11 @@ class ThrowingClaimsTest {
     }
 
     private static Verdict definedness(Specification<Sure> claims) {
-        return new Verifier(Options.usual().validating(50), Progress.none(), Reader.create())
-                .verify(Protocol.of(Sure::new, claims)).claims().stream()
-                        .filter(claim -> claim.name().equals(Obligations.DEFINEDNESS))
-                        .findFirst()
-                        .orElseThrow()
-                        .verdict();
+        return ToyBudget.verifier(50).verify(Protocol.of(Sure::new, claims)).claims().stream()
+                .filter(claim -> claim.name().equals(Obligations.DEFINEDNESS))
+                .findFirst()
+                .orElseThrow()
+                .verdict();
     }
 
     @Test

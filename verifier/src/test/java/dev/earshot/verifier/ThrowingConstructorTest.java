@@ -66,7 +66,7 @@ class ThrowingConstructorTest {
 
     @Test
     void the_parameters_for_which_it_throws_are_told() {
-        Report report = new Verifier().verify(Protocol.of(Picky.class, Map.of("limit", 1)));
+        Report report = ToyBudget.verifier().verify(Protocol.of(Picky.class, Map.of("limit", 1)));
 
         assertThat(report.exitCode()).isEqualTo(2);
         assertThat(report.claims()).noneMatch(it -> it.verdict() instanceof Verdict.Proved);

@@ -68,7 +68,7 @@ class ThrowingInitTest {
 
     @Test
     void the_inputs_for_which_it_throws_are_told() {
-        Report report = new Verifier()
+        Report report = ToyBudget.verifier()
                 .verify(Protocol.of(Picky::new, spec -> spec.invariant("at most 5", g -> g.forAll(p -> p.x <= 5))));
 
         assertThat(report.exitCode()).isEqualTo(2);
@@ -78,7 +78,7 @@ class ThrowingInitTest {
 
     @Test
     void a_claim_about_states_that_it_never_makes_is_left_open() {
-        Report report = new Verifier()
+        Report report = ToyBudget.verifier()
                 .verify(Protocol.of(Forgetful::new, spec -> spec.invariant("1", g -> g.forAll(p -> p.x == 1))));
 
         assertThat(report.exitCode()).isEqualTo(2);
@@ -87,7 +87,7 @@ class ThrowingInitTest {
 
     @Test
     void what_only_a_number_beyond_its_type_breaks_is_left_open() {
-        Report report = new Verifier()
+        Report report = ToyBudget.verifier()
                 .verify(Protocol.of(Wrapping::new, spec -> spec.invariant("not above", g -> g.none(p -> p.above))));
 
         assertThat(report.exitCode()).isEqualTo(2);

@@ -71,7 +71,7 @@ class UnboundedTest {
 
     @Test
     void what_would_overflow_a_long_is_proved_and_what_is_false_refuted() {
-        Report report = new Verifier().verify(Protocol.of(Counting::new));
+        Report report = ToyBudget.verifier().verify(Protocol.of(Counting::new));
 
         assertThat(report.claims().subList(0, 3))
                 .extracting(Report.ClaimReport::verdict)

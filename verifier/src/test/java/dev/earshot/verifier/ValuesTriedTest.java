@@ -91,7 +91,7 @@ class ValuesTriedTest {
     }
 
     private static Verdict verdict(Protocol<?> protocol) {
-        Report report = new Verifier().verify(protocol);
+        Report report = ToyBudget.verifier().verify(protocol);
         return report.claims().stream()
                 .filter(each -> each.name().equals("it"))
                 .map(ClaimReport::verdict)

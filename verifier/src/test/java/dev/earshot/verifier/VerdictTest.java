@@ -286,7 +286,7 @@ class VerdictTest {
 
     /** The verdict on the only assumption that the specification makes of the cautious ones. */
     private static Verdict assumed(Specification<Cautious> specification) {
-        return new Verifier()
+        return ToyBudget.verifier()
                 .verify(Protocol.of(Cautious::new, specification))
                 .claims()
                 .get(0)
@@ -294,7 +294,7 @@ class VerdictTest {
     }
 
     private static Report verified(Class<? extends RoundProcess<?, ?>> type) {
-        return new Verifier().verify(Protocol.of(type, Map.of()));
+        return ToyBudget.verifier().verify(Protocol.of(type, Map.of()));
     }
 
     private static ClaimReport claim(Report report, String name) {
@@ -390,7 +390,7 @@ class VerdictTest {
         Specification<Cautious> specification =
                 spec -> spec.assume("two are heard", g -> g.forAll(p -> g.heardCount(p) >= 2));
 
-        assertThat(new Verifier()
+        assertThat(ToyBudget.verifier()
                         .verify(Protocol.of(Cautious::new, specification))
                         .notes())
                 .contains(

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -71,10 +72,21 @@ class AdversarialTest {
     @ParameterizedTest
     @MethodSource("read")
     void what_is_read_is_what_the_virtual_machine_does(Protocol<?> protocol) {
+        assertValid(protocol, 30);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("read")
+    void so_it_is_in_many_cases(Protocol<?> protocol) {
+        assertValid(protocol, 200);
+    }
+
+    private void assertValid(Protocol<?> protocol, int cases) {
         Reading reading = Reader.create().read(protocol);
 
-        Validator.validate(protocol, reading.read().orElseThrow(), SEED, 200);
-        Validator.validate(protocol, reading.orElseThrow(), SEED, 200);
+        Validator.validate(protocol, reading.read().orElseThrow(), SEED, cases);
+        Validator.validate(protocol, reading.orElseThrow(), SEED, cases);
     }
 
     @ParameterizedTest

@@ -101,7 +101,8 @@ public final class Compilers {
 
     /** A javac in a process of its own. */
     static ClassLoader external(Path javac, List<Path> sources, Path classes) {
-        List<String> command = new ArrayList<>(List.of(javac.toString()));
+        List<String> command =
+                new ArrayList<>(List.of(javac.toString(), "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
         command.addAll(arguments(classes));
         sources.forEach(source -> command.add(source.toString()));
         try {

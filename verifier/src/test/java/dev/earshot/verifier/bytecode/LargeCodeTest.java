@@ -20,15 +20,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LargeCodeTest {
-    private static final int BRANCHES = 300;
-
     @TempDir
     Path folder;
+
+    int branches() {
+        return 40;
+    }
 
     /** An algorithm whose update is the given statements, repeated with {@code #} for the number. */
     private Protocol<?> generated(String statements) {
         StringBuilder body = new StringBuilder();
-        for (int i = 0; i < BRANCHES; i++) {
+        for (int i = 0; i < branches(); i++) {
             body.append(statements.replace("#", Integer.toString(i))).append('\n');
         }
         String source = """
@@ -71,22 +73,22 @@ class LargeCodeTest {
 
         TransitionSystem system = Reader.create().read(protocol).orElseThrow();
 
-        assertThat(DeepStack.call(() -> size(system))).isLessThan(partsPerBranch * BRANCHES);
+        assertThat(DeepStack.call(() -> size(system))).isLessThan(partsPerBranch * branches());
         Validator.validate(protocol, system, 5, 10);
     }
 
     @Test
-    void hundreds_of_guards_one_after_the_other_stay_linear() {
+    void many_guards_one_after_the_other_stay_linear() {
         assertLinear("if (a == # || b > # && c < size) { c = c + 1; } else if (a != b) { b = #; }", 20);
     }
 
     @Test
-    void hundreds_of_early_returns_stay_linear() {
+    void many_early_returns_stay_linear() {
         assertLinear("if (a == # || b == # + c && size > #) { c = #; return; }", 20);
     }
 
     @Test
-    void hundreds_of_short_circuits_in_one_condition_stay_linear() {
+    void many_short_circuits_in_one_condition_stay_linear() {
         assertLinear(
                 "boolean x# = (a > # || b > #) && (c > # || a < b) && (size != # || b == c); if (x#) { a = b; }", 40);
     }

@@ -16,6 +16,7 @@ import dev.earshot.verifier.bytecode.odd.Names;
 import dev.earshot.verifier.bytecode.odd.Shapes;
 import dev.earshot.verifier.validation.Validator;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -43,11 +44,22 @@ class ReadingTest {
     @ParameterizedTest
     @MethodSource({"toys", "odd"})
     void what_is_read_is_what_the_code_does(Protocol<?> protocol) {
+        assertValid(protocol, 50);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource({"toys", "odd"})
+    void so_it_is_in_many_cases(Protocol<?> protocol) {
+        assertValid(protocol, 300);
+    }
+
+    private void assertValid(Protocol<?> protocol, int cases) {
         Reading reading = Reader.create().read(protocol);
 
         assertThat(reading.refusals()).isEmpty();
-        Validator.validate(protocol, reading.read().orElseThrow(), SEED, 300);
-        Validator.validate(protocol, reading.orElseThrow(), SEED, 300);
+        Validator.validate(protocol, reading.read().orElseThrow(), SEED, cases);
+        Validator.validate(protocol, reading.orElseThrow(), SEED, cases);
     }
 
     @ParameterizedTest

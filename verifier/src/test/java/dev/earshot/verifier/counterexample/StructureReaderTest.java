@@ -7,24 +7,31 @@ import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.junit.Earshot;
 import dev.earshot.verifier.junit.Verification;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class StructureReaderTest {
-    private static final Verification ECHO = Earshot.verify(Echo.class);
+    private static Verification echo;
+
+    /** Not in the static initialiser: the explorer scans all code that the initialiser of a claim's class reaches. */
+    @BeforeAll
+    static void verify() {
+        echo = Earshot.verify(ToyBudget.verifier()::verify, Echo.class);
+    }
 
     @Test
     void states_of_strings_options_records_and_sets_are_restored_and_executed() {
-        ECHO.assertRefuted("agreement").assertRefuted("nothing is remembered").assertRefuted("nobody knows of itself");
+        echo.assertRefuted("agreement").assertRefuted("nothing is remembered").assertRefuted("nobody knows of itself");
     }
 
     @Test
     void a_record_that_its_constructor_does_not_make_is_no_counterexample() {
-        assertThat(ECHO.report().claims())
+        assertThat(echo.report().claims())
                 .filteredOn(claim -> claim.name().equals("ranges are not empty"))
                 .extracting(claim -> claim.verdict())
                 .containsExactly(new Verdict.Given(List.of("nobody knows of itself"), true));
@@ -64,7 +71,7 @@ class StructureReaderTest {
                         (before, after) ->
                                 before.forAll(p -> after.at(p).coord().equals(p.coord()))));
 
-        assertThat(new Verifier().verify(protocol).claims())
+        assertThat(ToyBudget.verifier().verify(protocol).claims())
                 .filteredOn(claim -> claim.name().equals("coordinators stay"))
                 .singleElement()
                 .satisfies(claim -> assertThat(claim.verdict()).isInstanceOf(Verdict.Refuted.class));

@@ -19,11 +19,8 @@ import dev.earshot.specs.toy.ToyAte;
 import dev.earshot.specs.toy.ToyLastVoting;
 import dev.earshot.specs.toy.ToyMisled;
 import dev.earshot.specs.toy.ToyOneThirdRule;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.answer.FairCycle;
@@ -297,12 +294,11 @@ class AlteredTest {
 
     @Test
     void the_verifier_does_not_take_a_few_lies_for_all() {
-        Report report = new Verifier(Options.usual().validating(1), Progress.none(), Reader.create())
-                .verify(Protocol.of(Fooled::new, spec -> {
-                    spec.constrain("two", p -> p.n() == 2);
-                    spec.assume(ValueFaults.atMostLiars(p -> 1));
-                    spec.property("nobody is fooled", g -> g.none(p -> p.isFooled));
-                }));
+        Report report = ToyBudget.verifier(1).verify(Protocol.of(Fooled::new, spec -> {
+            spec.constrain("two", p -> p.n() == 2);
+            spec.assume(ValueFaults.atMostLiars(p -> 1));
+            spec.property("nobody is fooled", g -> g.none(p -> p.isFooled));
+        }));
 
         assertThat(report.exitCode()).isEqualTo(1);
         assertThat(report.explored().get(0).whole()).isFalse();

@@ -17,6 +17,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,15 +31,25 @@ class AnyOrderTest {
                 Arguments.of("always", picker(Picker.When.ALWAYS), ExplorationOptions.of(3), Set.of()),
                 Arguments.of("on heads", picker(Picker.When.HEADS), ExplorationOptions.of(2), Set.of()),
                 Arguments.of(
-                        "by the coordinator",
-                        picker(Picker.When.COORDINATOR),
-                        ExplorationOptions.of(3),
-                        Set.of(Keeps.COORDINATOR)),
-                Arguments.of(
                         "last voting",
                         Protocol.of(() -> new ToyLastVoting<Integer>()),
                         ExplorationOptions.of(2).withRounds(9),
                         Set.of(Keeps.COORDINATOR, Keeps.ROUND_NUMBER)),
+                Arguments.of(
+                        "by the coordinator of two",
+                        picker(Picker.When.COORDINATOR),
+                        ExplorationOptions.of(2),
+                        Set.of(Keeps.COORDINATOR)));
+    }
+
+    /** Spaces that take the twin long. */
+    static Stream<Arguments> largerSpaces() {
+        return Stream.of(
+                Arguments.of(
+                        "by the coordinator",
+                        picker(Picker.When.COORDINATOR),
+                        ExplorationOptions.of(3),
+                        Set.of(Keeps.COORDINATOR)),
                 Arguments.of(
                         "last voting among three",
                         Protocol.of(() -> new ToyLastVoting<Integer>()),
@@ -79,6 +90,15 @@ class AnyOrderTest {
 
         assertThat(exploration.summary().claims()).isEqualTo(plain.summary().claims());
         assertThat(exploration.getClass()).isEqualTo(plain.getClass());
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("largerSpaces")
+    void so_are_states_and_verdicts_of_larger_spaces(
+            String name, Protocol<?> protocol, ExplorationOptions options, Set<Keeps> keeps) {
+        the_states_are_those_of_the_twin_with_senders_in_any_order(name, protocol, options, keeps);
+        the_verdicts_are_those_of_runs(name, protocol, options, keeps);
     }
 
     static Stream<Specification<Picker>> specifications() {

@@ -22,7 +22,6 @@ import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
-import dev.earshot.verifier.explore.step.LocalStep;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -256,10 +255,12 @@ class AuthorsCodeTest {
 
     /** Does one thing where it is explored, and another where a run is executed. */
     static final class KnowsItsCaller extends Adversaries.OfNumbers {
+        // by name: with a class literal, Earshot's own caches would count as this algorithm's static state
         @Override
         void hear(Mailbox<Integer> in) {
             got = Stream.of(new Throwable().getStackTrace())
-                            .anyMatch(frame -> frame.getClassName().equals(LocalStep.class.getName()))
+                            .anyMatch(
+                                    frame -> frame.getClassName().equals("dev.earshot.verifier.explore.step.LocalStep"))
                     ? 1
                     : 0;
         }

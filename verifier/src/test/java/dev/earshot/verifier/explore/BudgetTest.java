@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BudgetTest {
@@ -249,9 +250,19 @@ class BudgetTest {
 
     @Test
     void a_search_can_be_cancelled_whenever_it_asks_also_while_it_is_prepared() {
+        assertCancelled(8);
+    }
+
+    @Tag("heavy")
+    @Test
+    void so_it_can_at_many_moments() {
+        assertCancelled(1);
+    }
+
+    private void assertCancelled(int step) {
         Protocol<ToyLastVoting<Integer>> numbered = Protocol.of(() -> new ToyLastVoting<Integer>());
         List<Long> seen = new ArrayList<>();
-        for (int last = 0; last < 40; last++) {
+        for (int last = 0; last < 40; last += step) {
             int[] asked = {last};
             ExplorationOptions options =
                     ExplorationOptions.of(3).withThreads(1).watchedBy(() -> asked[0]-- <= 0, progress -> {});

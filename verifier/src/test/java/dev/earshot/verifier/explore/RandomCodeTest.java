@@ -35,6 +35,16 @@ class RandomCodeTest {
 
     @Test
     void what_the_twin_finds_false_of_random_code_every_search_finds_false() throws Exception {
+        compare(0, 12);
+
+        // claims of both kinds, or nothing was compared
+        assertThat(broken).isGreaterThan(38);
+        assertThat(held).isGreaterThan(3);
+    }
+
+    @Test
+    @Tag("heavy")
+    void so_it_does_of_more_code() throws Exception {
         compare(0, 32);
 
         // claims of both kinds, or nothing was compared

@@ -72,13 +72,13 @@ class RandomCoordinatorsTest {
 
     @Test
     void some_protocols_have_the_verdicts_of_the_reference() throws Exception {
-        compare(0, 30);
+        compare(0, 8);
     }
 
     @Test
     @Tag("heavy")
     void many_protocols_have_the_verdicts_of_the_reference() throws Exception {
-        compare(30, 400);
+        compare(8, 400);
     }
 
     private void compare(int firstSeed, int end) throws Exception {

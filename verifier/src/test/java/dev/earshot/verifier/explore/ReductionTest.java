@@ -22,6 +22,7 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -149,16 +150,29 @@ class ReductionTest {
 
     static Stream<Arguments> toys() {
         return Stream.of(
+                Arguments.of(Protocol.of(() -> new ToyBenOr(2)), ExplorationOptions.of(3)),
+                Arguments.of(Protocol.of(() -> new Commit()), ExplorationOptions.of(3)),
+                Arguments.of(Protocol.of(() -> new ToyOneThirdRule<Integer>()), ExplorationOptions.of(3)),
+                Arguments.of(Protocol.of(() -> new ToyOneThirdRule<Integer>(3, 3)), ExplorationOptions.of(3)),
+                Arguments.of(Protocol.of(() -> new ToyUniformVoting<Integer>()), ExplorationOptions.of(3)),
+                Arguments.of(Protocol.of(() -> new ToyBenOr()), ExplorationOptions.of(3)),
+                Arguments.of(Protocol.of(() -> new ToyFloodMin(1)), ExplorationOptions.of(3)),
+                Arguments.of(
+                        Protocol.of(() -> new ToyLastVoting<Integer>(true)),
+                        ExplorationOptions.of(3).withRounds(4)));
+    }
+
+    /** Toys with many states. */
+    static Stream<Arguments> largerToys() {
+        return Stream.of(
                 Arguments.of(Protocol.of(() -> new ToyOneThirdRule<Integer>()), ExplorationOptions.of(4)),
                 Arguments.of(Protocol.of(() -> new ToyOneThirdRule<Integer>(3, 3)), ExplorationOptions.of(4)),
                 Arguments.of(Protocol.of(() -> new ToyUniformVoting<Integer>()), ExplorationOptions.of(4)),
                 Arguments.of(Protocol.of(() -> new ToyBenOr()), ExplorationOptions.of(4)),
-                Arguments.of(Protocol.of(() -> new ToyBenOr(2)), ExplorationOptions.of(3)),
                 Arguments.of(Protocol.of(() -> new ToyFloodMin(1)), ExplorationOptions.of(4)),
                 Arguments.of(
                         Protocol.of(() -> new ToyLastVoting<Integer>(true)),
-                        ExplorationOptions.of(3).withRounds(8)),
-                Arguments.of(Protocol.of(() -> new Commit()), ExplorationOptions.of(3)));
+                        ExplorationOptions.of(3).withRounds(8)));
     }
 
     @ParameterizedTest
@@ -194,6 +208,14 @@ class ReductionTest {
         assertThat(fingerprinted.states()).isEqualTo(alone.states());
         assertThat(fingerprinted.orbits()).isEqualTo(alone.orbits());
         assertThat(fingerprinted.transitions()).isEqualTo(alone.transitions());
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("largerToys")
+    void nor_does_anything_change_a_number_of_larger_toys(Protocol<?> protocol, ExplorationOptions options) {
+        verdicts_and_numbers_of_states_are_the_same_without_reductions(protocol, options);
+        threads_and_fingerprints_change_no_number(protocol, options);
     }
 
     @Test

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -46,21 +47,11 @@ class TwinTest {
                 space("one-third rule", Protocol.of(() -> new ToyOneThirdRule<Integer>()), ExplorationOptions.of(3)),
                 space("one-third rule, 3 values", Protocol.of(() -> new ToyOneThirdRule<Integer>()), values(2, 3)),
                 space("one half rule", Protocol.of(() -> new ToyOneThirdRule<Integer>(3, 3)), ExplorationOptions.of(3)),
-                space("hear one half", Protocol.of(() -> new ToyOneThirdRule<Integer>(3, 4)), ExplorationOptions.of(3)),
-                space("uniform voting", Protocol.of(() -> new ToyUniformVoting<Integer>()), ExplorationOptions.of(3)),
-                space(
-                        "uniform voting, any",
-                        Protocol.of(() -> new ToyUniformVoting<Integer>(true)),
-                        ExplorationOptions.of(3)),
                 space(
                         "uniform voting, split",
                         Protocol.of(() -> new ToyUniformVoting<Integer>()),
                         ExplorationOptions.of(2).withoutAssumptions("no-split")),
                 space("last voting", Protocol.of(() -> new ToyLastVoting<Integer>()), bounded(2, 9)),
-                space("last voting, 3", Protocol.of(() -> new ToyLastVoting<Integer>()), bounded(3, 3)),
-                space("last voting, no stamps", Protocol.of(() -> new ToyLastVoting<Integer>(true)), bounded(2, 9)),
-                space("Ben-Or", Protocol.of(() -> new ToyBenOr()), ExplorationOptions.of(3)),
-                space("Ben-Or, two votes", Protocol.of(() -> new ToyBenOr(2)), bounded(3, 4)),
                 space(
                         "heard in a step",
                         Protocol.of(() -> new ToyOneThirdRule<Integer>(), hearing()),
@@ -70,11 +61,9 @@ class TwinTest {
                         Protocol.of(() -> new ToyLastVoting<Integer>()),
                         bounded(2, 9).withCoordination(ExplorationOptions.Coordination.TAKING_TURNS)),
                 space("commit", Protocol.of(() -> new Commit()), ExplorationOptions.of(3)),
-                space("flood-min", Protocol.of(() -> new ToyFloodMin(1)), bounded(3, 3)),
                 space("flood-min, early", Protocol.of(() -> new ToyFloodMin(1, 0)), bounded(3, 3)),
                 space("altered", Protocol.of(() -> new ToyAte<Integer>(2, 2, 1)), ExplorationOptions.of(2)),
                 space("altered, 3 values", Protocol.of(() -> new ToyAte<Integer>(2, 2, 1)), values(2, 3)),
-                space("altered, 3", Protocol.of(() -> new ToyAte<Integer>(3, 3, 1)), bounded(3, 1)),
                 space(
                         "altered, any",
                         Protocol.of(() -> new ToyAte<Integer>(2, 2, 1)),
@@ -82,7 +71,25 @@ class TwinTest {
                 space(
                         "some safely heard",
                         Protocol.of(() -> new ToyOneThirdRule<Integer>(), safelyHeard()),
-                        ExplorationOptions.of(2)));
+                        ExplorationOptions.of(2)),
+                space("Ben-Or among two", Protocol.of(() -> new ToyBenOr()), ExplorationOptions.of(2)));
+    }
+
+    /** Spaces that take the twin long. */
+    static Stream<Arguments> largerSpaces() {
+        return Stream.of(
+                space("hear one half", Protocol.of(() -> new ToyOneThirdRule<Integer>(3, 4)), ExplorationOptions.of(3)),
+                space("uniform voting", Protocol.of(() -> new ToyUniformVoting<Integer>()), ExplorationOptions.of(3)),
+                space(
+                        "uniform voting, any",
+                        Protocol.of(() -> new ToyUniformVoting<Integer>(true)),
+                        ExplorationOptions.of(3)),
+                space("last voting, 3", Protocol.of(() -> new ToyLastVoting<Integer>()), bounded(3, 3)),
+                space("last voting, no stamps", Protocol.of(() -> new ToyLastVoting<Integer>(true)), bounded(2, 9)),
+                space("Ben-Or", Protocol.of(() -> new ToyBenOr()), ExplorationOptions.of(3)),
+                space("Ben-Or, two votes", Protocol.of(() -> new ToyBenOr(2)), bounded(3, 4)),
+                space("flood-min", Protocol.of(() -> new ToyFloodMin(1)), bounded(3, 3)),
+                space("altered, 3", Protocol.of(() -> new ToyAte<Integer>(3, 3, 1)), bounded(3, 1)));
     }
 
     private static Specification<ToyOneThirdRule<Integer>> safelyHeard() {
@@ -162,6 +169,14 @@ class TwinTest {
         ReferenceExplorer<P> twin = ReferenceExplorer.explore(protocol, untold, keeps(plain.plan()));
 
         assertThat(plain.search().tally().transitions()).isEqualTo(twin.transitions());
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("largerSpaces")
+    void larger_spaces_are_those_of_the_twin(String name, Protocol<?> protocol, ExplorationOptions options) {
+        states_and_verdicts_are_those_of_the_twin(name, protocol, options);
+        transitions_are_those_of_the_twin(name, protocol, options);
     }
 
     static Set<ReferenceExplorer.Keeps> keeps(SearchSpace<?> plan) {

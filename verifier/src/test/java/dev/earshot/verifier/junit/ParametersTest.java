@@ -9,11 +9,9 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -79,7 +77,7 @@ class ParametersTest {
         }
     }
 
-    private final Verifier verifier = new Verifier(Options.usual().validating(5), Progress.none(), Reader.create());
+    private final Verifier verifier = ToyBudget.verifier(5);
 
     @Test
     void a_class_with_parameters_gets_values_that_its_constraints_allow() {

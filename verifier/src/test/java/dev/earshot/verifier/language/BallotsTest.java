@@ -14,10 +14,7 @@ import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.ToyBudget;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,10 +68,9 @@ class BallotsTest {
     }
 
     private static List<String> verdicts(Specification<Voter> claims) {
-        return new Verifier(Options.usual().validating(50), Progress.none(), Reader.create())
-                .verify(Protocol.of(Voter::new, claims)).claims().stream()
-                        .map(claim -> claim.verdict().strength() + " " + claim.name())
-                        .toList();
+        return ToyBudget.verifier(50).verify(Protocol.of(Voter::new, claims)).claims().stream()
+                .map(claim -> claim.verdict().strength() + " " + claim.name())
+                .toList();
     }
 
     @Test

@@ -9,10 +9,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.ToyBudget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -93,9 +90,7 @@ class DerivedConstantsTest {
             premises.specify(spec);
             spec.invariant("never negative", g -> g.none(p -> p.negative));
         });
-        return new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
-                .verify(protocol)
-                .exitCode();
+        return ToyBudget.verifier(10).verify(protocol).exitCode();
     }
 
     @Test

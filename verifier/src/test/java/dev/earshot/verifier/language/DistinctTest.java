@@ -14,9 +14,7 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
-import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
@@ -155,7 +153,7 @@ class DistinctTest {
                         "alike",
                         g -> g.forAll(p -> PidMap.of(g.n(), q -> p.near).equals(PidMap.of(g.n(), q -> new Near(0))))));
 
-        assertThat(new Verifier().verify(protocol).refusals())
+        assertThat(ToyBudget.verifier().verify(protocol).refusals())
                 .singleElement()
                 .satisfies(refusal -> assertThat(refusal.text())
                         .contains("Near, which has an equals of its own; compare the entries of the maps one by one"));
@@ -169,7 +167,7 @@ class DistinctTest {
                         "one is one",
                         g -> g.distinct(p -> p.near) > 1 || g.forAll(p -> g.forAll(q -> p.near.equals(q.near)))));
 
-        assertThat(new Verifier().verify(protocol).refusals())
+        assertThat(ToyBudget.verifier().verify(protocol).refusals())
                 .singleElement()
                 .satisfies(refusal -> assertThat(refusal.text()).contains("Near, which has an equals of its own"));
         assertThat(Explorer.explore(protocol, ExplorationOptions.of(3).withValues(3)))
@@ -287,10 +285,9 @@ class DistinctTest {
     }
 
     private static List<String> verdicts(Protocol<?> protocol) {
-        return new Verifier(Options.usual().validating(100), Progress.none(), Reader.create())
-                .verify(protocol).claims().stream()
-                        .map(claim -> claim.verdict().strength() + " " + claim.name())
-                        .toList();
+        return ToyBudget.verifier(100).verify(protocol).claims().stream()
+                .map(claim -> claim.verdict().strength() + " " + claim.name())
+                .toList();
     }
 
     @Test

@@ -12,11 +12,8 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sampler;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.answer.Exploration;
@@ -74,7 +71,7 @@ class GivenTest {
             given(spec -> spec.given("all and none are positive", g -> g.forAll(p -> p.x > 0) && g.none(p -> p.x > 0)));
 
     private static Report report(Protocol<?> protocol) {
-        return new Verifier(Options.usual().validating(100), Progress.none(), Reader.create()).verify(protocol);
+        return ToyBudget.verifier(100).verify(protocol);
     }
 
     private static List<String> verdicts(Protocol<?> protocol) {

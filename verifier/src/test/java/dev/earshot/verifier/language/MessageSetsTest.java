@@ -11,10 +11,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.ToyBudget;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -170,10 +167,9 @@ class MessageSetsTest {
     }
 
     private static List<String> verdicts(Protocol<?> protocol) {
-        return new Verifier(Options.usual().validating(100), Progress.none(), Reader.create())
-                .verify(protocol).claims().stream()
-                        .map(claim -> claim.verdict().strength() + " " + claim.name())
-                        .toList();
+        return ToyBudget.verifier(100).verify(protocol).claims().stream()
+                .map(claim -> claim.verdict().strength() + " " + claim.name())
+                .toList();
     }
 
     @Test

@@ -9,7 +9,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
-import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -155,7 +155,7 @@ class OpenTypesTest {
     }
 
     private static String refused(Protocol<?> protocol) {
-        Report report = new Verifier().verify(protocol);
+        Report report = ToyBudget.verifier().verify(protocol);
         assertThat(report.claims()).isEmpty();
         return report.refusals().get(0).text();
     }

@@ -7,11 +7,8 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.ToyBudget;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -57,7 +54,7 @@ class ReachedTest {
             spec.reachable("one is angry", g -> g.exists(p -> p.missed == 3));
         });
 
-        Report report = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create()).verify(protocol);
+        Report report = ToyBudget.verifier(10).verify(protocol);
 
         assertThat(report.claims().stream()
                         .filter(claim -> claim.kind().equals("reachable"))

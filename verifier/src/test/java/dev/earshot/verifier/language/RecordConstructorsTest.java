@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.slots.Slots;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -108,7 +105,7 @@ class RecordConstructorsTest {
     }
 
     private static Report verified(Protocol<?> protocol) {
-        return new Verifier(Options.usual().validating(200), Progress.none(), Reader.create()).verify(protocol);
+        return ToyBudget.verifier(200).verify(protocol);
     }
 
     @Test

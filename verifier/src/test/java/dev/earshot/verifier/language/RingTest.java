@@ -9,8 +9,8 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
@@ -107,7 +107,7 @@ class RingTest {
     void an_overflow_that_depends_on_a_neighbour_is_left_open() {
         Protocol<?> ring = still(spec -> spec.property("small", g -> g.forAll(p -> g.at(p.left()).at + 1 > 0)));
 
-        assertThat(new Verifier(Options.usual().validating(20).quickly(), Progress.none(), Reader.create())
+        assertThat(new Verifier(ToyBudget.options(20).quickly(), Progress.none(), Reader.create())
                         .verify(ring)
                         .exitCode())
                 .isEqualTo(2);

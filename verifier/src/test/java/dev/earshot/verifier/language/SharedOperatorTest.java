@@ -9,10 +9,7 @@ import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.ToyBudget;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -62,9 +59,6 @@ class SharedOperatorTest {
         run.step(HeardOfSets.complete(11));
 
         assertThat(run.now().exists(p -> p.wrapped)).isTrue();
-        assertThat(new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
-                        .verify(protocol)
-                        .exitCode())
-                .isIn(1, 2);
+        assertThat(ToyBudget.verifier(10).verify(protocol).exitCode()).isIn(1, 2);
     }
 }

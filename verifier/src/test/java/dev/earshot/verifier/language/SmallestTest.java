@@ -9,9 +9,7 @@ import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
-import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
@@ -99,10 +97,9 @@ class SmallestTest {
     }
 
     private static List<String> verdicts(Protocol<?> protocol) {
-        return new Verifier(Options.usual().validating(100), Progress.none(), Reader.create())
-                .verify(protocol).claims().stream()
-                        .map(claim -> claim.verdict().strength() + " " + claim.name())
-                        .toList();
+        return ToyBudget.verifier(100).verify(protocol).claims().stream()
+                .map(claim -> claim.verdict().strength() + " " + claim.name())
+                .toList();
     }
 
     @Test

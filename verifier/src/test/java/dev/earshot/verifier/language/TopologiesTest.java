@@ -12,10 +12,7 @@ import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.heardof.Topology;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sampler;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -102,12 +99,7 @@ class TopologiesTest {
             spec.assume(one);
             spec.assume(other);
         });
-        return new Verifier(Options.usual().validating(20), Progress.none(), Reader.create())
-                .verify(both)
-                .claims()
-                .get(0)
-                .verdict()
-                .strength();
+        return ToyBudget.verifier(20).verify(both).claims().get(0).verdict().strength();
     }
 
     @Test

@@ -3,12 +3,9 @@ package dev.earshot.verifier.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -53,6 +50,6 @@ final class Verdicts {
     }
 
     private static Report verified(Protocol<?> protocol) {
-        return new Verifier(Options.usual().validating(200), Progress.none(), Reader.create()).verify(protocol);
+        return ToyBudget.verifier(200).verify(protocol);
     }
 }

@@ -28,12 +28,12 @@ class RandomProtocolsTest {
 
     @Test
     void the_engines_agree_on_protocols_over_all_types() throws Exception {
-        assertAgreement(Subject::typed, 0, 8);
+        assertAgreement(Subject::typed, 0, 4);
     }
 
     @Test
     void the_engines_agree_on_protocols_whose_claims_mirror_their_code() throws Exception {
-        assertAgreement(Subject::logical, 6, 6);
+        assertAgreement(Subject::logical, 6, 3);
     }
 
     /** An invariant, a start or a given condition that throws where its formula is true, and very many successors or lies. */
@@ -50,9 +50,51 @@ class RandomProtocolsTest {
 
     @Tag("heavy")
     @Test
-    void the_engines_agree_on_many_protocols() throws Exception {
-        assertAgreement(Subject::typed, 200, 450);
-        assertAgreement(Subject::logical, 1_000, 300);
+    void the_engines_agree_on_more_protocols() throws Exception {
+        assertAgreement(Subject::typed, 0, 8);
+        assertAgreement(Subject::logical, 6, 6);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_engines_agree_on_protocols_over_all_types_from_seed_200() throws Exception {
+        assertAgreement(Subject::typed, 200, 150);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_engines_agree_on_protocols_over_all_types_from_seed_350() throws Exception {
+        assertAgreement(Subject::typed, 350, 150);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_engines_agree_on_protocols_over_all_types_from_seed_500() throws Exception {
+        assertAgreement(Subject::typed, 500, 150);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_engines_agree_on_mirroring_protocols_from_seed_1000() throws Exception {
+        assertAgreement(Subject::logical, 1_000, 75);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_engines_agree_on_mirroring_protocols_from_seed_1075() throws Exception {
+        assertAgreement(Subject::logical, 1_075, 75);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_engines_agree_on_mirroring_protocols_from_seed_1150() throws Exception {
+        assertAgreement(Subject::logical, 1_150, 75);
+    }
+
+    @Tag("heavy")
+    @Test
+    void the_engines_agree_on_mirroring_protocols_from_seed_1225() throws Exception {
+        assertAgreement(Subject::logical, 1_225, 75);
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.store.KeptText;
@@ -25,11 +26,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReportStoreTest {
-    private static final Options OPTIONS = Options.usual().validating(1);
+    private static final Options OPTIONS = ToyBudget.options(1);
+
+    private static Report report;
 
     @TempDir
     Path folder;
@@ -87,9 +91,10 @@ class ReportStoreTest {
         return ReportStore.in(folder);
     }
 
-    private static Report verified(int enough) {
-        return new Verifier(OPTIONS, Progress.none(), Reader.create())
-                .verify(Protocol.of(Counting.class, Map.of("enough", enough)));
+    @BeforeAll
+    static void verify() {
+        report = new Verifier(OPTIONS, Progress.none(), Reader.create())
+                .verify(Protocol.of(Counting.class, Map.of("enough", 2)));
     }
 
     private Optional<Report> found(int enough) {
@@ -104,7 +109,7 @@ class ReportStoreTest {
 
     @Test
     void a_report_is_found_again_with_its_run_and_says_that_it_is_an_old_one() {
-        Report first = verified(2);
+        Report first = report;
         assertThat(found(2)).isEmpty();
 
         store().keep(Counting.class, Map.of("enough", 2), OPTIONS, Set.of(), first);
@@ -130,7 +135,7 @@ class ReportStoreTest {
 
     @Test
     void another_question_is_another_report() {
-        store().keep(Counting.class, Map.of("enough", 2), OPTIONS, Set.of(), verified(2));
+        store().keep(Counting.class, Map.of("enough", 2), OPTIONS, Set.of(), report);
 
         assertThat(found(2)).isPresent();
         assertThat(found(1)).isEmpty();
@@ -155,7 +160,7 @@ class ReportStoreTest {
 
     @Test
     void a_report_that_is_damaged_or_whose_run_goes_otherwise_counts_as_missing() throws IOException {
-        store().keep(Counting.class, Map.of("enough", 2), OPTIONS, Set.of(), verified(2));
+        store().keep(Counting.class, Map.of("enough", 2), OPTIONS, Set.of(), report);
         Path file = files().get(0);
         String text = KeptText.read(file).orElseThrow();
 

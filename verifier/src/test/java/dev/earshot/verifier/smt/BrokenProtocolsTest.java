@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,17 +31,22 @@ class BrokenProtocolsTest {
     static Stream<Arguments> broken() {
         return Stream.of(
                 Arguments.of(new OneThirdRule("OneThirdRule, half and half", 1, 2, 1, 2), 3, 3, 2),
-                Arguments.of(new OneThirdRule("OneThirdRule, half heard", 1, 2, 2, 3), 7, 7, 2),
-                Arguments.of(new ThresholdVoting("A_TE, T >= n - E", 1), 4, 6, 2),
                 Arguments.of(new UniformVoting("UniformVoting, split", false, false), 2, 2, 2),
                 Arguments.of(new UniformVoting("UniformVoting, any vote decides", true, true), 2, 2, 4),
-                Arguments.of(new LastVoting("LastVoting, no timestamps", false, Variant.IGNORES_TIMESTAMPS), 3, 3, 8),
-                Arguments.of(new LastVoting("LastVoting, a third of acks", false, Variant.THIRD_OF_ACKS), 2, 5, 8),
-                Arguments.of(new LastVoting("ShortLastVoting, a third of acks", true, Variant.THIRD_OF_ACKS), 2, 5, 6),
                 Arguments.of(new BenOr("BenOr, third of votes", 3, true), 4, 4, 4),
                 Arguments.of(new BenOr("BenOr, few heard", 2, false), 1, 0, 0),
                 Arguments.of(new FloodMin("FloodMin, a round early", 1), 3, 3, 1),
                 Arguments.of(new TwoPhaseCommit("TwoPhaseCommit, majority", true), 3, 3, 2));
+    }
+
+    /** The same of variants that need larger groups or longer runs. */
+    static Stream<Arguments> larger() {
+        return Stream.of(
+                Arguments.of(new OneThirdRule("OneThirdRule, half heard", 1, 2, 2, 3), 7, 7, 2),
+                Arguments.of(new ThresholdVoting("A_TE, T >= n - E", 1), 4, 6, 2),
+                Arguments.of(new LastVoting("LastVoting, no timestamps", false, Variant.IGNORES_TIMESTAMPS), 3, 3, 8),
+                Arguments.of(new LastVoting("LastVoting, a third of acks", false, Variant.THIRD_OF_ACKS), 2, 5, 8),
+                Arguments.of(new LastVoting("ShortLastVoting, a third of acks", true, Variant.THIRD_OF_ACKS), 2, 5, 6));
     }
 
     /** The obligations in which agreement rests. */
@@ -101,16 +107,29 @@ class BrokenProtocolsTest {
                 .isFalse();
     }
 
+    @Tag("heavy")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("larger")
+    void larger_variants_fail_alike(Toy toy, int smallest, int n, int rounds) {
+        the_core_obligations_fail_first_at_the_known_n_and_are_never_proved(toy, smallest, n, rounds);
+        a_run_breaks_the_claim(toy, smallest, n, rounds);
+    }
+
     @Test
     void correct_protocols_have_no_such_run() {
         Prover prover = new Prover(SETTINGS);
 
         assertThat(prover.refute(run(OneThirdRule.correct(), 2), 4)).isInstanceOf(SearchResult.None.class);
-        assertThat(prover.refute(run(new LastVoting("LastVoting", false, Variant.CORRECT), 8), 3))
-                .isInstanceOf(SearchResult.None.class);
         assertThat(prover.refute(run(new UniformVoting("UniformVoting", true, false), 4), 3))
                 .isInstanceOf(SearchResult.None.class);
         assertThat(prover.refute(run(new KernelFloodMin("FloodMin, kernels"), 3), 3))
+                .isInstanceOf(SearchResult.None.class);
+    }
+
+    @Tag("heavy")
+    @Test
+    void nor_has_last_voting_in_two_phases() {
+        assertThat(new Prover(SETTINGS).refute(run(new LastVoting("LastVoting", false, Variant.CORRECT), 8), 3))
                 .isInstanceOf(SearchResult.None.class);
     }
 

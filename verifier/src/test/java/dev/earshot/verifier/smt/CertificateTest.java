@@ -25,9 +25,9 @@ import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.script.Script;
-import dev.earshot.verifier.smt.toys.OneThirdRule;
 import dev.earshot.verifier.smt.toys.Toy;
 import dev.earshot.verifier.smt.toys.TwoPhaseCommit;
+import dev.earshot.verifier.smt.toys.UniformVoting;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -36,7 +36,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class CertificateTest {
     private static final Prover PROVER = new Prover(Settings.USUAL);
     private static final Map<Operator, String> OPERATORS = Map.of(
@@ -55,18 +57,22 @@ class CertificateTest {
     private static final Term B = Terms.apply(Function.of("b", List.of(), Sort.PID, Role.SKOLEM));
 
     /** The parts of the proofs of two protocols. */
-    private static final List<Exported> PARTS = new ArrayList<>();
+    private final List<Exported> parts = new ArrayList<>();
 
     private record Exported(List<Clause> clauses, Script script) {}
 
+    /** A protocol whose proofs count processes. */
+    Toy counting() {
+        return new UniformVoting("UniformVoting", true, false);
+    }
+
     @BeforeAll
-    static void prove() {
-        for (Toy toy :
-                List.of(new TwoPhaseCommit("TwoPhaseCommit", false), new OneThirdRule("OneThirdRule", 2, 3, 2, 3))) {
+    void prove() {
+        for (Toy toy : List.of(new TwoPhaseCommit("TwoPhaseCommit", false), counting())) {
             for (Sequent sequent : toy.obligations()) {
                 Outcome outcome = PROVER.prove(sequent);
                 assertThat(outcome).as(sequent.name()).isInstanceOf(Outcome.Proved.class);
-                PARTS.addAll(exported(((Outcome.Proved) outcome).certificate()));
+                parts.addAll(exported(((Outcome.Proved) outcome).certificate()));
             }
         }
     }
@@ -149,7 +155,7 @@ class CertificateTest {
 
     @Test
     void a_proof_is_made_of_scripts_without_quantifiers_that_are_unsatisfiable() {
-        assertThat(PARTS).hasSizeGreaterThan(10).allSatisfy(part -> {
+        assertThat(parts).hasSizeGreaterThan(10).allSatisfy(part -> {
             String script = part.script().text();
             assertThat(part.script().quantified()).isFalse();
             assertThat(script)
@@ -162,7 +168,7 @@ class CertificateTest {
 
     @Test
     void every_assertion_is_a_clause_or_an_instance_of_one() {
-        assertThat(PARTS).allSatisfy(part -> {
+        assertThat(parts).allSatisfy(part -> {
             assertThat(part.script().text()).doesNotContain("(assert false)");
             assertThat(foreign(part.script().text(), part.clauses())).isEmpty();
         });
@@ -195,7 +201,7 @@ class CertificateTest {
 
     @Test
     void the_scripts_of_protocols_are_satisfiable_without_their_instances() {
-        List<String> without = PARTS.stream()
+        List<String> without = parts.stream()
                 .map(part -> part.script().text())
                 .filter(script -> script.contains("(assert (c_"))
                 .map(script -> script.replaceAll("\\(assert \\(c_.*", ""))

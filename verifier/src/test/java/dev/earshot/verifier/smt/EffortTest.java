@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,34 +27,44 @@ class EffortTest {
 
     @Test
     void the_same_proof_takes_the_same_effort_whatever_threads_and_the_garbage_collector_do() throws Exception {
-        for (Toy toy : List.of(new UniformVoting("UniformVoting", true, false), OneThirdRule.correct())) {
-            Prover prover = new Prover(Settings.USUAL);
-            List<Sequent> obligations = toy.obligations();
-            List<Long> alone = obligations.stream()
-                    .map(obligation -> prover.prove(obligation).effort())
-                    .toList();
-            ExecutorService pool = Executors.newFixedThreadPool(3);
-            try {
-                List<Future<Long>> together = obligations.stream()
-                        .map(obligation -> pool.submit(() -> {
+        assertSameEffort(new UniformVoting("UniformVoting", true, false), 7);
+    }
+
+    @Tag("heavy")
+    @Test
+    void so_do_long_proofs_with_a_collection_before_each() throws Exception {
+        assertSameEffort(new UniformVoting("UniformVoting", true, false), 1);
+        assertSameEffort(OneThirdRule.correct(), 1);
+    }
+
+    /** @param period the garbage collector runs before one in so many proofs */
+    private static void assertSameEffort(Toy toy, int period) throws Exception {
+        Prover prover = new Prover(Settings.USUAL);
+        List<Sequent> obligations = toy.obligations();
+        List<Long> alone = obligations.stream()
+                .map(obligation -> prover.prove(obligation).effort())
+                .toList();
+        ExecutorService pool = Executors.newFixedThreadPool(3);
+        try {
+            List<Future<Long>> together = IntStream.range(0, obligations.size())
+                    .mapToObj(i -> pool.submit(() -> {
+                        if (i % period == period / 2) {
                             System.gc();
-                            return prover.prove(obligation).effort();
-                        }))
-                        .toList();
-                for (int i = 0; i < alone.size(); i++) {
-                    assertThat(together.get(i).get())
-                            .as(obligations.get(i).name())
-                            .isEqualTo(alone.get(i));
-                }
-            } finally {
-                pool.shutdownNow();
+                        }
+                        return prover.prove(obligations.get(i)).effort();
+                    }))
+                    .toList();
+            for (int i = 0; i < alone.size(); i++) {
+                assertThat(together.get(i).get()).as(obligations.get(i).name()).isEqualTo(alone.get(i));
             }
+        } finally {
+            pool.shutdownNow();
         }
     }
 
     @Test
     void obligations_leave_no_memory_behind() throws IOException {
-        assertThat(growth(50, 100)).as("kilobytes").isLessThan(100 * OF_AN_OPEN_CONTEXT / 4);
+        assertThat(growth(15, 40)).as("kilobytes").isLessThan(40 * OF_AN_OPEN_CONTEXT / 4);
     }
 
     @Tag("heavy")

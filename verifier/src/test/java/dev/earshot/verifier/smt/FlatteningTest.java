@@ -15,6 +15,7 @@ import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.reduction.Flattening;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records, options, enumerations and division, proved and refuted; structures found are those of the original sorts. */
@@ -130,10 +131,20 @@ class FlatteningTest {
     /** Such comparisons are written without the quotient. */
     @Test
     void a_comparison_with_a_quotient_is_the_one_of_java() {
+        assertQuotients(2, 3);
+    }
+
+    @Tag("heavy")
+    @Test
+    void so_it_is_for_more_numbers() {
+        assertQuotients(3, 7);
+    }
+
+    private void assertQuotients(int largestDivisor, int largestDividend) {
         Term a = apply(A);
-        for (int d = 2; d <= 3; d++) {
+        for (int d = 2; d <= largestDivisor; d++) {
             Term quotient = Terms.div(a, Terms.integer(d));
-            for (int dividend = -7; dividend <= 7; dividend++) {
+            for (int dividend = -largestDividend; dividend <= largestDividend; dividend++) {
                 Term given = Terms.eq(a, Terms.integer(dividend));
                 Term result = Terms.integer(dividend / d);
                 for (int off = -1; off <= 1; off++) {

@@ -26,21 +26,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ProverTest {
     /** The protocols, how many obligations each has, and about how many units their proofs take together. */
     static Stream<Arguments> correct() {
+        return Stream.concat(quick(), slow());
+    }
+
+    static Stream<Arguments> quick() {
         return Stream.of(
-                Arguments.of(OneThirdRule.correct(), 11, 6_000_000),
-                Arguments.of(new ThresholdVoting("A_TE", 2), 8, 6_000_000),
                 Arguments.of(new UniformVoting("UniformVoting", true, false), 21, 400_000),
-                Arguments.of(new LastVoting("LastVoting", false, Variant.CORRECT), 61, 1_400_000),
-                Arguments.of(new CountingLastVoting("LastVoting, counting"), 65, 1_300_000),
-                Arguments.of(new LastVoting("ShortLastVoting", true, Variant.CORRECT), 40, 1_000_000),
                 Arguments.of(new BenOr("BenOr", 2, true), 13, 1_200_000),
                 Arguments.of(new FloodMin("FloodMin", 0), 17, 700_000),
-                Arguments.of(new KernelFloodMin("FloodMin, kernels"), 17, 900_000),
                 Arguments.of(new TwoPhaseCommit("TwoPhaseCommit", false), 15, 30_000));
     }
 
+    static Stream<Arguments> slow() {
+        return Stream.of(
+                Arguments.of(OneThirdRule.correct(), 11, 6_000_000),
+                Arguments.of(new ThresholdVoting("A_TE", 2), 8, 6_000_000),
+                Arguments.of(new LastVoting("LastVoting", false, Variant.CORRECT), 61, 1_400_000),
+                Arguments.of(new CountingLastVoting("LastVoting, counting"), 65, 1_300_000),
+                Arguments.of(new LastVoting("ShortLastVoting", true, Variant.CORRECT), 40, 1_000_000),
+                Arguments.of(new KernelFloodMin("FloodMin, kernels"), 17, 900_000));
+    }
+
     @ParameterizedTest(name = "{0}")
-    @MethodSource("correct")
+    @MethodSource("quick")
     void correct_protocols_are_proved_for_all_n(Toy toy, int count, long effort) {
         assertThat(proved(toy, 0, count)).isLessThan(5 * effort);
     }
@@ -55,7 +63,7 @@ class ProverTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("correct")
+    @MethodSource("quick")
     void what_is_proved_has_no_counterexample_of_two_processes(Toy toy, int count, long effort) {
         noCounterexample(toy, 1, 2);
     }
@@ -79,13 +87,22 @@ class ProverTest {
     }
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("correct")
+    @MethodSource("quick")
     void the_premises_of_every_obligation_are_satisfiable(Toy toy, int count, long effort) {
         Prover prover = new Prover(Settings.USUAL);
         for (List<Sequent.Labelled> hypotheses : new java.util.LinkedHashSet<>(
                 toy.obligations().stream().map(Sequent::hypotheses).toList())) {
             assertThat(prover.satisfiable(toy + " premises", hypotheses, 3)).isInstanceOf(SearchResult.Found.class);
         }
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("slow")
+    void larger_protocols_are_proved_too_from_satisfiable_premises(Toy toy, int count, long effort) {
+        correct_protocols_are_proved_for_all_n(toy, count, effort);
+        what_is_proved_has_no_counterexample_of_two_processes(toy, count, effort);
+        the_premises_of_every_obligation_are_satisfiable(toy, count, effort);
     }
 
     private static long proved(Toy toy, int seed, int count) {

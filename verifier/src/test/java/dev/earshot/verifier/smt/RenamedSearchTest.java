@@ -26,12 +26,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The search that tries the first processes only as witnesses, against the one that tries all. */
 class RenamedSearchTest {
     private static final long UNITS = 5_000_000;
-    private static final int SEEDS = 300;
 
     private static final Function MARKED = Function.of("marked", List.of(Sort.PID), Sort.BOOL, Role.STATE);
     private static final Function CHOSEN = Function.of("chosen", List.of(), new Sort.Option(Sort.PID), Role.STATE);
@@ -86,8 +86,18 @@ class RenamedSearchTest {
 
     @Test
     void both_searches_agree_on_random_sequents() {
+        assertAgreement(60);
+    }
+
+    @Tag("heavy")
+    @Test
+    void both_searches_agree_on_many_random_sequents() {
+        assertAgreement(300);
+    }
+
+    private void assertAgreement(int seeds) {
         int refuted = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (int seed = 0; seed < seeds; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             Sequent sequent = sequent(formula(random, List.of(), 5), formula(random, List.of(), 4));
             int n = 2 + random.nextInt(3);
@@ -99,7 +109,7 @@ class RenamedSearchTest {
                     .hasSameClassAs(usual);
             refuted += usual instanceof SearchResult.Found ? 1 : 0;
         }
-        assertThat(refuted).isBetween(SEEDS / 5, SEEDS - SEEDS / 10);
+        assertThat(refuted).isBetween(seeds / 5, seeds - seeds / 10);
     }
 
     private static Term formula(SplittableRandom random, List<Var> scope, int depth) {

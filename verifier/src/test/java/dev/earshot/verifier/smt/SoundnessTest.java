@@ -47,8 +47,15 @@ class SoundnessTest {
     private final Function flag = Function.of("flag", List.of(Sort.PID), Sort.BOOL, Role.STATE);
 
     @ParameterizedTest(name = "{0}")
-    @MethodSource("dev.earshot.verifier.smt.ProverTest#correct")
+    @MethodSource("dev.earshot.verifier.smt.ProverTest#quick")
     void false_does_not_follow_from_the_premises(Toy toy, int count, long effort) {
+        falseIsNotProved(new Prover(LITTLE), toy);
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("dev.earshot.verifier.smt.ProverTest#slow")
+    void nor_from_those_of_larger_protocols(Toy toy, int count, long effort) {
         falseIsNotProved(new Prover(LITTLE), toy);
     }
 

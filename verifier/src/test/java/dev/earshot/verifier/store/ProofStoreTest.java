@@ -14,6 +14,7 @@ import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.obligation.Obligations;
@@ -105,7 +106,7 @@ class ProofStoreTest {
     }
 
     private Report verify(Specification<Own> specification) {
-        return verify(specification, Options.usual().validating(1));
+        return verify(specification, ToyBudget.options(1));
     }
 
     private static List<Boolean> cached(Report report) {
@@ -148,7 +149,8 @@ class ProofStoreTest {
     void other_settings_are_another_proof() {
         verify(STAYS);
 
-        assertThat(cached(verify(STAYS, Options.seeded(1).validating(1)))).containsExactly(false);
+        assertThat(cached(verify(STAYS, ToyBudget.limited(Options.seeded(1).validating(1)))))
+                .containsExactly(false);
     }
 
     @Test
@@ -194,7 +196,7 @@ class ProofStoreTest {
     @Test
     void a_run_that_breaks_what_is_kept_as_proved_is_an_error_of_earshot() {
         Specification<Own> wrong = spec -> spec.property("agreement", Consensus.agreement());
-        Options options = Options.usual().validating(1);
+        Options options = ToyBudget.options(1);
         Reader.create()
                 .read(Protocol.of(Own::new, wrong))
                 .system()
@@ -215,7 +217,7 @@ class ProofStoreTest {
             spec.invariant("nobody owes", g -> g.forAll(p -> p.sum >= 0));
             spec.property("there are less than a hundred", g -> g.n() < 100);
         });
-        Options options = Options.usual().validating(1);
+        Options options = ToyBudget.options(1);
         Reader.create().read(protocol).system().map(Obligations::of).orElseThrow().stream()
                 .filter(each -> each.claim().equals("nobody owes"))
                 .forEach(each -> ProofStore.keep(
@@ -232,8 +234,7 @@ class ProofStoreTest {
     @Test
     void a_folder_that_cannot_be_used_costs_the_proof_and_nothing_else() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "no folder");
-        Verifier verifier =
-                new Verifier(Options.usual().validating(1), Progress.none(), Reader.create(), ProofStore.in(file));
+        Verifier verifier = new Verifier(ToyBudget.options(1), Progress.none(), Reader.create(), ProofStore.in(file));
 
         assertThat(cached(verifier.verify(Protocol.of(Own::new, STAYS)))).containsExactly(false);
         assertThat(cached(verifier.verify(Protocol.of(Own::new, STAYS)))).containsExactly(false);

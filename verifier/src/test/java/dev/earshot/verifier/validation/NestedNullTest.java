@@ -7,10 +7,8 @@ import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
-import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -66,7 +64,7 @@ class NestedNullTest {
 
     @Test
     void a_constructor_that_clears_a_reference_is_no_error_of_the_reader() {
-        Report report = new Verifier(Options.usual().validating(200), Progress.none(), Reader.create())
+        Report report = ToyBudget.verifier(200)
                 .verify(Protocol.of(
                         Keeping::new, spec -> spec.invariant("nobody decides", g -> g.none(p -> p.decided()))));
 
@@ -118,8 +116,8 @@ class NestedNullTest {
     void a_note_says_if_most_cases_could_not_be_made() {
         Protocol<Picky> protocol = Protocol.of(Picky::new);
 
-        List<String> notes = new Verifier(Options.usual().validating(20), Progress.none(), Reader.create())
-                .validate(protocol, Reader.create().read(protocol));
+        List<String> notes =
+                ToyBudget.verifier(20).validate(protocol, Reader.create().read(protocol));
 
         assertThat(notes).anyMatch(note -> note.contains(" of 20 random cases were not compared"));
     }

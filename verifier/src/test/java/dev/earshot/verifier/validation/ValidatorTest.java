@@ -27,9 +27,13 @@ import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ValidatorTest {
@@ -91,7 +95,19 @@ class ValidatorTest {
     }
 
     @Test
-    void one_changed_operator_in_what_was_read_is_seen() {
+    void one_changed_operator_in_what_was_read_is_seen() throws IOException {
+        List<Mutant> mutants = mutants(read(RULE));
+
+        List<String> unseen = unseen(RULE, mutants);
+
+        assertThat(mutants).hasSizeGreaterThan(2 * unseen.size());
+        assertThat(Files.readAllLines(Path.of("src/test/resources/golden/validation/unseen-mutants.txt")))
+                .containsAll(unseen);
+    }
+
+    @Tag("heavy")
+    @Test
+    void one_changed_operator_in_any_of_four_algorithms_is_seen() {
         int all = 0;
         List<String> unseen = new ArrayList<>();
         for (Protocol<?> protocol : List.<Protocol<?>>of(

@@ -9,8 +9,8 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
-import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,8 +61,7 @@ class GuardWeakeningTest {
     }
 
     private static GuardWeakening.Trials weakened(String... claims) {
-        return new GuardWeakening(
-                        Polling.class, Map.of(), Set.of(claims), Options.usual().validating(50), Reader.create())
+        return new GuardWeakening(Polling.class, Map.of(), Set.of(claims), ToyBudget.options(50), Reader.create())
                 .all(Progress.none());
     }
 
@@ -136,8 +135,8 @@ class GuardWeakeningTest {
 
     @Test
     void an_edit_that_is_stricter_or_changes_a_claim_through_a_field_is_marked() {
-        GuardWeakening weakening = new GuardWeakening(
-                Capped.class, Map.of(), Set.of("small"), Options.usual().validating(20), Reader.create());
+        GuardWeakening weakening =
+                new GuardWeakening(Capped.class, Map.of(), Set.of("small"), ToyBudget.options(20), Reader.create());
 
         List<GuardWeakening.Tried> guards = weakening.all(Progress.none()).guards();
 

@@ -15,8 +15,8 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.variation.Lateness.OfRound;
@@ -150,7 +150,7 @@ class LatenessTest {
     }
 
     private static <P extends RoundProcess<?, ?>> List<OfRound> late(Supplier<P> maker, Specification<P> claims) {
-        return new Lateness(Options.usual().validating(20), Reader.create())
+        return new Lateness(ToyBudget.options(20), Reader.create())
                 .of(Protocol.of(maker, claims), Progress.none())
                 .rounds();
     }
@@ -292,7 +292,7 @@ class LatenessTest {
                 TwiceFlagged::new,
                 (Spec<TwiceFlagged> spec) -> spec.invariant("never both", g -> g.none(p -> p.hasBoth)));
 
-        assertThat(new Lateness(Options.usual().validating(20), Reader.create())
+        assertThat(new Lateness(ToyBudget.options(20), Reader.create())
                         .of(protocol, Progress.none())
                         .rounds()
                         .get(0)
@@ -335,7 +335,7 @@ class LatenessTest {
     }
 
     private static List<Lateness.OfRound> ofFalling(Specification<Falling> claims) {
-        return new Lateness(Options.usual().validating(20), Reader.create())
+        return new Lateness(ToyBudget.options(20), Reader.create())
                 .of(Protocol.of(Falling::new, claims), Progress.none())
                 .rounds();
     }
@@ -366,7 +366,7 @@ class LatenessTest {
 
     @Test
     void a_proof_comes_with_counted_runs_and_with_the_notes() {
-        Lateness.LateRounds found = new Lateness(Options.usual().validating(20), Reader.create())
+        Lateness.LateRounds found = new Lateness(ToyBudget.options(20), Reader.create())
                 .of(
                         Protocol.of(
                                 TwiceStamped::new,
@@ -389,7 +389,7 @@ class LatenessTest {
             spec.invariant("it", g -> g.none(p -> p.isAhead));
         });
 
-        assertThat(new Lateness(Options.usual().validating(0), Reader.create())
+        assertThat(new Lateness(ToyBudget.options(0), Reader.create())
                         .of(huge, Progress.none())
                         .notes())
                 .anyMatch(note -> note.contains("were never executed beside what was read"))

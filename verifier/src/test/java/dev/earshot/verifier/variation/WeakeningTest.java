@@ -10,10 +10,8 @@ import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Options;
-import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
-import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.variation.Sweep.Finding;
 import dev.earshot.verifier.variation.Weakening.Weakened;
 import java.util.List;
@@ -58,7 +56,7 @@ class WeakeningTest {
             assumptions.specify(spec);
             spec.invariant("agree", g -> g.none(p -> p.yes) || g.none(p -> p.no));
         });
-        Verifier verifier = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create());
+        Verifier verifier = ToyBudget.verifier(10);
         return new Weakening<>(protocol, Set.of("agree"), verifier).all();
     }
 
