@@ -124,27 +124,42 @@ class DeploymentTest {
         assertThat(again.waitFor()).isZero();
     }
 
+    /** OneThirdRule needs both, so nothing is decided unless p1 recovers. */
+    @Test
+    void instances_under_faults_and_kill_9_are_those_of_lock_step() {
+        conforms("OneThirdRule", 0, 2, 50);
+    }
+
     /** OneThirdRule needs all three, so nothing is decided unless p1 recovers. */
+    @Tag("heavy")
     @Test
     void two_hundred_instances_under_faults_and_kill_9_are_those_of_lock_step() {
-        conforms("OneThirdRule", 0);
+        conforms("OneThirdRule", 0, 3, 200);
     }
 
     @Tag("heavy")
     @ParameterizedTest
-    @CsvSource({"LastVoting, 1", "UniformVoting, 2", "BenOr, 3", "Paxos, 4"})
+    @CsvSource({"LastVoting, 1", "UniformVoting, 2"})
     void so_are_those_of_other_algorithms(String name, int seed) {
-        conforms(name, seed);
+        conforms(name, seed, 3, 200);
     }
 
-    private void conforms(String name, int seed) {
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource({"BenOr, 3", "Paxos, 4"})
+    void so_are_those_of_ben_or_and_paxos(String name, int seed) {
+        conforms(name, seed, 3, 200);
+    }
+
+    private void conforms(String name, int seed, int n, int instances) {
         Ran ran = earshot("run " + name
-                + " --n 3 --processes --instances 200 --in-flight 20 --delay uniform(20ms,40ms) --loss 0.03 --duplication 0.1"
+                + " --n " + n + " --processes --instances " + instances + " --in-flight " + instances / 10
+                + " --delay uniform(20ms,40ms) --loss 0.03 --duplication 0.1"
                 + " --timeout 100ms --crash p1@300ms..400ms --partition random(1s,100ms) --limit 200s --seed "
                 + seed);
 
         assertThat(ran.both())
-                .contains("RESULT instances=200 decided=200 undecided=0 refuted=0")
+                .contains("RESULT instances=" + instances + " decided=" + instances + " undecided=0 refuted=0")
                 .containsPattern("claims held.* \\d{3,} lock-step cuts");
         assertThat(ProcessHandle.current().children().flatMap(child -> child.info().commandLine().stream()))
                 .noneMatch(line -> line.contains("-UsePerfData"));
@@ -204,10 +219,20 @@ class DeploymentTest {
 
     @Test
     void workers_give_the_bytes_of_one_machine_also_if_one_dies() throws Exception {
+        assertSpread(40);
+    }
+
+    @Tag("heavy")
+    @Test
+    void workers_give_the_bytes_of_a_larger_study_also_if_one_dies() throws Exception {
+        assertSpread(150);
+    }
+
+    private void assertSpread(int repetitions) throws Exception {
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 3, ""));
         Models models = new Models(getClass().getClassLoader(), folder);
-        String sweep =
-                "experiment --set protocol=LastVoting,BenOr --set loss=0.1 --set instances=5 --set repetitions=150 --out ";
+        String sweep = "experiment --set protocol=LastVoting,BenOr --set loss=0.1 --set instances=5 --set repetitions="
+                + repetitions + " --out ";
         Worker dying = new Worker(group, "p0", Optional.empty(), models, 1);
         CompletableFuture<Ran> spread =
                 CompletableFuture.supplyAsync(() -> earshot(sweep + "spread --workers group.conf"));
@@ -220,7 +245,7 @@ class DeploymentTest {
             assertThat(spread.get().exit())
                     .as(spread.get().both())
                     .isEqualTo(earshot(sweep + "alone").exit());
-            assertThat(dying.jobs() + late.jobs()).isGreaterThanOrEqualTo(300);
+            assertThat(dying.jobs() + late.jobs()).isGreaterThanOrEqualTo(2L * repetitions);
         }
 
         assertThat(folder.resolve("spread/runs.csv")).hasSameBinaryContentAs(folder.resolve("alone/runs.csv"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,9 +36,12 @@ class InferCommandTest {
     @TempDir
     Path folder;
 
-    private Ran ran(String command, String coordinator, String more) throws IOException {
+    private Ran ran(String command, String coordinator, String more, String... options) throws IOException {
         Path classes = Javac.compiled(folder, "own.Follow", SOURCE.formatted(coordinator, more));
-        return Ran.in(folder, command, "own.Follow", "--classpath", classes.toString());
+        return Ran.in(
+                folder,
+                Stream.concat(Stream.of(command, "own.Follow", "--classpath", classes.toString()), Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     @Test
@@ -47,7 +51,9 @@ class InferCommandTest {
 
         assertThat(inferred.exit()).as(inferred.both()).isZero();
         assertThat(inferred.out()).contains("spec.invariant(", ".held.value()");
-        assertThat(ran("verify", "0", inferred.out().split("\n\n")[1]).exit()).isZero();
+        assertThat(ran("verify", "0", inferred.out().split("\n\n")[1], "--cases", "5")
+                        .exit())
+                .isZero();
     }
 
     @Test

@@ -149,39 +149,70 @@ class InterruptionTest {
         }
     }
 
-    private static final List<String[]> LONG = List.of(
-            new String[] {"verify", "--all", "--no-cache"},
-            new String[] {"explore", "LastVoting", "--n", "4"},
-            new String[] {"run", "LastVoting", "--n", "3", "--inputs", "0,1,2", "--instances", "100000000"},
-            new String[] {"simulate", "LastVoting", "--n", "3", "--inputs", "0,1,2", "--runs", "100000000"},
-            new String[] {"sample", "LastVoting", "--n", "4", "--rounds", "2000000000"},
-            new String[] {"experiment", "--set", "protocol=LastVoting", "--set", "repetitions=10000000"});
+    private static final String VERIFY = "verify --all --no-cache";
+    private static final String EXPLORE = "explore LastVoting --n 4";
+    private static final String RUN = "run LastVoting --n 3 --inputs 0,1,2 --instances 100000000";
+    private static final String SIMULATE = "simulate LastVoting --n 3 --inputs 0,1,2 --runs 100000000";
+    private static final String SAMPLE = "sample LastVoting --n 4 --rounds 2000000000";
+    private static final String EXPERIMENT = "experiment --set protocol=LastVoting --set repetitions=10000000";
 
+    /** The solver takes a few seconds to start; the other commands are at work sooner. */
     @Test
     void ctrl_c_at_a_random_moment_ends_every_command_that_takes_long() throws Exception {
-        pressCtrlC(1, 4_000);
+        pressCtrlC(1, 4_000, VERIFY);
+        pressCtrlC(1, 1_000, EXPLORE, RUN, SIMULATE, SAMPLE, EXPERIMENT);
     }
 
     @Test
     @Tag("heavy")
-    void ctrl_c_at_many_random_moments_ends_every_command_that_takes_long() throws Exception {
-        pressCtrlC(25, 9_000);
+    void ctrl_c_at_many_random_moments_ends_verify() throws Exception {
+        pressCtrlC(25, 9_000, VERIFY);
+    }
+
+    @Test
+    @Tag("heavy")
+    void ctrl_c_at_many_random_moments_ends_explore() throws Exception {
+        pressCtrlC(25, 9_000, EXPLORE);
+    }
+
+    @Test
+    @Tag("heavy")
+    void ctrl_c_at_many_random_moments_ends_run() throws Exception {
+        pressCtrlC(25, 9_000, RUN);
+    }
+
+    @Test
+    @Tag("heavy")
+    void ctrl_c_at_many_random_moments_ends_simulate() throws Exception {
+        pressCtrlC(25, 9_000, SIMULATE);
+    }
+
+    @Test
+    @Tag("heavy")
+    void ctrl_c_at_many_random_moments_ends_sample() throws Exception {
+        pressCtrlC(25, 9_000, SAMPLE);
+    }
+
+    @Test
+    @Tag("heavy")
+    void ctrl_c_at_many_random_moments_ends_experiment() throws Exception {
+        pressCtrlC(25, 9_000, EXPERIMENT);
     }
 
     /** Neither ignored nor a crash: the native solver has a handler of its own, which must not be there. */
-    private void pressCtrlC(int times, int mostMillis) throws Exception {
+    private void pressCtrlC(int times, int mostMillis, String... commands) throws Exception {
         assumeThat(ctrlCIsIgnored())
                 .as("Ctrl-C is ignored by whatever started these tests, as in the background of a shell")
                 .isFalse();
         SplittableRandom random = new SplittableRandom(times);
         for (int i = 0; i < times; i++) {
-            for (String[] command : LONG) {
+            for (String command : commands) {
                 int millis = random.nextInt(mostMillis);
-                Process process = builder(command)
+                Process process = builder(command.split(" "))
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("out").toFile())
                         .start();
-                String when = String.join(" ", command) + ", interrupted after " + millis + " ms, try " + i;
+                String when = command + ", interrupted after " + millis + " ms, try " + i;
                 assertThat(process.waitFor(millis, TimeUnit.MILLISECONDS))
                         .as(when)
                         .isFalse();

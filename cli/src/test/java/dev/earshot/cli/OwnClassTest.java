@@ -26,6 +26,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OwnClassTest {
     private static final String CONSENSUS = "dev.earshot.protocols.consensus";
 
+    /** Under a name of the catalogue, and with next to nothing to verify. */
+    private static final String IDLE = """
+            package dev.you;
+            import dev.earshot.specs.*;
+            import java.util.*;
+            public final class BenOr extends RoundProcess<Boolean, Boolean> {
+                protected void init(Boolean input) {}
+                protected List<Round<?>> rounds() { return List.of(new Only()); }
+                protected Optional<Boolean> output() { return Optional.of(true); }
+                final class Only extends Round<Boolean> {
+                    public void send(Outbox<Boolean> out) {}
+                    public void update(Mailbox<Boolean> in) {}
+                }
+                static final class Claims implements Specification<BenOr> {
+                    public void specify(Spec<BenOr> spec) { spec.property("agreement", Consensus.agreement()); }
+                }
+            }
+            """;
+
     @TempDir
     static Path folder;
 
@@ -36,6 +55,7 @@ class OwnClassTest {
         Javac.compiled(folder.resolve("copy"), CONSENSUS + ".OneThirdRule", hasty);
         String paxos = hasty.replace("OneThirdRule", "Paxos");
         Javac.compiled(folder.resolve("you"), "dev.you.Paxos", paxos.replace(CONSENSUS + ";", "dev.you;"));
+        Javac.compiled(folder.resolve("you"), "dev.you.BenOr", IDLE);
         Javac.compiled(folder.resolve("unnamed"), "Paxos", paxos.replace("package " + CONSENSUS + ";", ""));
         Javac.compiled(folder.resolve("other"), "dev.other.Paxos", paxos.replace(CONSENSUS + ";", "dev.other;"));
         Javac.compiled(
@@ -171,7 +191,7 @@ class OwnClassTest {
                 "sample Paxos --n 3 --rounds 20",
                 "simulate Paxos --n 3",
                 "explore Paxos --n 2",
-                "verify Paxos --quick --cases 5 --claim agreement"
+                "verify BenOr --quick --cases 5 --claim agreement"
             })
     void answers_as_data_name_the_origin(String command) throws IOException {
         Ran ran = earshot(command + " --classpath you.jar --format json");
@@ -183,7 +203,7 @@ class OwnClassTest {
     @ParameterizedTest
     @CsvSource({"junit, name=\"origin\" value=\"you.jar\"", "html, </code> from you.jar"})
     void every_format_names_the_origin(String format, String expected) {
-        Ran ran = earshot("verify Paxos --quick --cases 5 --claim agreement --classpath you.jar --format " + format);
+        Ran ran = earshot("verify BenOr --quick --cases 5 --claim agreement --classpath you.jar --format " + format);
 
         assertThat(ran.out()).contains(expected);
     }

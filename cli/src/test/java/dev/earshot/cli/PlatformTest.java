@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,8 @@ class PlatformTest {
         List<String> line = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Dos.arch=riscv64",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.earshot.cli.Main"));
@@ -62,10 +66,11 @@ class PlatformTest {
     }
 
     private static int newest(String library, String prefix) {
-        return Pattern.compile(Pattern.quote(prefix) + "([0-9]+)")
-                .matcher(library)
-                .results()
-                .mapToInt(found -> Integer.parseInt(found.group(1)))
+        Matcher version = Pattern.compile(Pattern.quote(prefix) + "([0-9]+)").matcher(library);
+        // indexOf is much faster than the matcher at finding the prefix in 30 MB
+        return IntStream.iterate(library.indexOf(prefix), at -> at >= 0, at -> library.indexOf(prefix, at + 1))
+                .filter(at -> version.region(at, library.length()).lookingAt())
+                .map(at -> Integer.parseInt(version.group(1)))
                 .max()
                 .orElseThrow();
     }

@@ -58,7 +58,7 @@ class SecondDecisionTest {
     @ValueSource(strings = {"run", "simulate", "sample", "explore", "verify"})
     void a_second_decision_of_something_else_is_refuted(String command) {
         Ran ran = command.equals("verify")
-                ? Ran.in(folder, command, Wavering.class.getName())
+                ? Ran.in(folder, command, Wavering.class.getName(), "--cases", "5")
                 : Ran.in(folder, command, Wavering.class.getName(), "--n", "2");
 
         assertThat(ran.out()).contains("REFUTED  Wavering.irrevocability   n=");

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,19 @@ class SecondSolverTest {
     @TempDir
     Path folder;
 
+    private static Path names;
+
+    @BeforeAll
+    static void compile(@TempDir Path classes) throws IOException {
+        names = Javac.compiled(classes, "Names", NAMES);
+    }
+
+    /** Verifies a protocol that has few proofs. */
+    private Ran verifySmall(String solver) {
+        return Ran.in(
+                folder, "verify", "Names", "--cases", "5", "--classpath", names.toString(), "--second-solver", solver);
+    }
+
     private String solver(String script) throws IOException {
         Path file = Files.writeString(folder.resolve("solver"), script);
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
@@ -106,7 +120,9 @@ class SecondSolverTest {
     private Ran verify(String solver, String... more) {
         return Ran.in(
                 folder,
-                Stream.concat(Stream.of("verify", "TwoPhaseCommit", "--second-solver", solver), Stream.of(more))
+                Stream.concat(
+                                Stream.of("verify", "TwoPhaseCommit", "--cases", "5", "--second-solver", solver),
+                                Stream.of(more))
                         .toArray(String[]::new));
     }
 
@@ -135,7 +151,7 @@ class SecondSolverTest {
 
     @Test
     void a_solver_that_does_not_know_confirms_nothing_and_changes_no_verdict() throws IOException {
-        Ran ran = verify(solver(FAKE.replace("ANSWER", "unknown")));
+        Ran ran = verifySmall(solver(FAKE.replace("ANSWER", "unknown")));
 
         assertThat(ran.out()).contains("second solver: " + folder + "/solver confirms 0 of ", "  not confirmed  ");
         assertThat(ran.out()).doesNotContain("CONTRADICTED");
@@ -144,7 +160,7 @@ class SecondSolverTest {
 
     @Test
     void unsat_after_an_error_confirms_nothing() throws IOException {
-        Ran ran = verify(solver(FAKE.replace("ANSWER", "'(error \"unknown symbol\")' >&2; echo unsat")));
+        Ran ran = verifySmall(solver(FAKE.replace("ANSWER", "'(error \"unknown symbol\")' >&2; echo unsat")));
 
         assertThat(ran.out()).contains("/solver confirms 0 of ", ": it says: (error \"unknown symbol\")\n");
         assertThat(ran.exit()).isZero();
@@ -152,14 +168,14 @@ class SecondSolverTest {
 
     @Test
     void a_solver_that_calls_a_part_satisfiable_contradicts_the_proof() throws IOException {
-        Ran ran = verify(solver(FAKE.replace("ANSWER", "sat")));
+        Ran ran = verifySmall(solver(FAKE.replace("ANSWER", "sat")));
 
         assertThat(ran.out()).contains("  CONTRADICTED  ");
         assertThat(ran.exit()).isEqualTo(4);
         try (Stream<Path> kept = Files.list(folder.resolve("target/earshot"))) {
             assertThat(kept.map(file -> file.getFileName().toString()))
                     .isNotEmpty()
-                    .allMatch(name -> name.startsWith("TwoPhaseCommit-contradicted-"));
+                    .allMatch(name -> name.startsWith("Names-contradicted-"));
         }
     }
 
@@ -242,6 +258,14 @@ class SecondSolverTest {
 
     @Test
     void cvc5_confirms_proofs_of_a_protocol() throws IOException {
+        Share share = askCvc5("TwoPhaseCommit", "--cases", "5");
+
+        assertThat(share.confirmed()).isEqualTo(share.asked());
+    }
+
+    @Test
+    @Tag("heavy")
+    void cvc5_confirms_all_proofs_of_a_protocol_that_counts() throws IOException {
         Share share = askCvc5("TwoPhaseCommit", "OneThirdRule");
 
         assertThat(share.confirmed()).isEqualTo(share.asked());
@@ -249,9 +273,7 @@ class SecondSolverTest {
 
     @Test
     void cvc5_confirms_proofs_whatever_the_names_are() throws IOException {
-        Path classes = Javac.compiled(folder, "Names", NAMES);
-
-        Share share = askCvc5("Names", "--cases", "5", "--classpath", classes.toString());
+        Share share = askCvc5("Names", "--cases", "5", "--classpath", names.toString());
 
         assertThat(share.confirmed()).isEqualTo(share.asked()).isGreaterThan(2);
     }
