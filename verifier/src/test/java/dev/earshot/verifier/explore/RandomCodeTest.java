@@ -54,9 +54,31 @@ class RandomCodeTest {
 
     @Test
     @Tag("heavy")
-    void what_the_twin_finds_false_of_much_random_code_every_search_finds_false() throws Exception {
-        for (int first = 32; first < 5_032; first += 500) {
-            compare(first, 500);
+    void so_it_does_of_much_code_from_seed_32() throws Exception {
+        compareMany(32);
+    }
+
+    @Test
+    @Tag("heavy")
+    void so_it_does_of_much_code_from_seed_1282() throws Exception {
+        compareMany(1_282);
+    }
+
+    @Test
+    @Tag("heavy")
+    void so_it_does_of_much_code_from_seed_2532() throws Exception {
+        compareMany(2_532);
+    }
+
+    @Test
+    @Tag("heavy")
+    void so_it_does_of_much_code_from_seed_3782() throws Exception {
+        compareMany(3_782);
+    }
+
+    private void compareMany(int from) throws Exception {
+        for (int first = from; first < from + 1_250; first += 250) {
+            compare(first, 250);
         }
     }
 

@@ -28,7 +28,7 @@ class RandomProtocolsTest {
 
     @Test
     void the_engines_agree_on_protocols_over_all_types() throws Exception {
-        assertAgreement(Subject::typed, 0, 4);
+        assertAgreement(Subject::typed, 0, 8);
     }
 
     @Test
@@ -50,8 +50,7 @@ class RandomProtocolsTest {
 
     @Tag("heavy")
     @Test
-    void the_engines_agree_on_more_protocols() throws Exception {
-        assertAgreement(Subject::typed, 0, 8);
+    void the_engines_agree_on_more_mirroring_protocols() throws Exception {
         assertAgreement(Subject::logical, 6, 6);
     }
 

@@ -2,13 +2,7 @@ package dev.earshot.verifier.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.specs.Mailbox;
-import dev.earshot.specs.Outbox;
-import dev.earshot.specs.Parameter;
-import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.Spec;
-import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
@@ -37,55 +31,6 @@ class ReportStoreTest {
 
     @TempDir
     Path folder;
-
-    /** Knows whether it was ever heard of by as many as are asked for. */
-    static final class Counting extends RoundProcess<Integer, Boolean> {
-        @Parameter("how many are enough")
-        final int enough;
-
-        boolean heard;
-
-        Counting(int enough) {
-            this.enough = enough;
-        }
-
-        @Override
-        protected void init(Integer input) {
-            heard = false;
-        }
-
-        @Override
-        protected List<Round<?>> rounds() {
-            return List.of(new Count());
-        }
-
-        @Override
-        protected Optional<Boolean> output() {
-            return Optional.empty();
-        }
-
-        final class Count extends Round<Boolean> {
-            @Override
-            public void send(Outbox<Boolean> out) {
-                out.broadcast(heard);
-            }
-
-            @Override
-            public void update(Mailbox<Boolean> in) {
-                heard = heard || in.size() >= enough;
-            }
-        }
-
-        static final class Claims implements Specification<Counting> {
-            @Override
-            public void specify(Spec<Counting> spec) {
-                spec.step(
-                        "who was heard stays so", (before, after) -> before.forAll(p -> !p.heard || after.at(p).heard));
-                spec.reachable(
-                        "some are heard, others are not", g -> g.exists(p -> p.heard) && g.exists(p -> !p.heard));
-            }
-        }
-    }
 
     private ReportStore store() {
         return ReportStore.in(folder);
