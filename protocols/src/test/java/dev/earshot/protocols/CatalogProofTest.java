@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The central algorithms are proved for every n, end to end from the compiled code. {@link BenignFaultProofTest} and
- * {@link ValueFaultProofTest} prove the whole catalogue.
+ * The central algorithms are proved for every n, end to end from the compiled code. {@link AsynchronousProofTest} and
+ * {@link SynchronousOrByzantineProofTest} prove the whole catalogue.
  */
 class CatalogProofTest {
     private static final Map<Entry, Report> REPORTS = new HashMap<>();

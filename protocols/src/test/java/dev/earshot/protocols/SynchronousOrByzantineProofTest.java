@@ -1,16 +1,22 @@
 package dev.earshot.protocols;
 
+import dev.earshot.specs.Spec;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Proves the algorithms that assume no altered messages: about half the cost of the catalogue, for one of two test JVMs. */
-class BenignFaultProofTest {
+/** Proves the algorithms for synchronous rounds or value faults: half the cost of the catalogue, for one of two JVMs. */
+class SynchronousOrByzantineProofTest {
+    static boolean covers(Entry entry) {
+        return entry.synchrony() == Spec.Synchrony.SYNCHRONOUS
+                || entry.load(4, Map.of()).isAltered();
+    }
+
     static List<Entry> entries() {
         return CatalogProofs.entries().stream()
-                .filter(entry -> !entry.load(4, Map.of()).isAltered())
+                .filter(SynchronousOrByzantineProofTest::covers)
                 .toList();
     }
 

@@ -1,16 +1,15 @@
 package dev.earshot.protocols;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Proves the algorithms that tolerate altered messages: about half the cost of the catalogue, for one of two test JVMs. */
-class ValueFaultProofTest {
+/** Proves the algorithms that {@link SynchronousOrByzantineProofTest} leaves, in the other test JVM. */
+class AsynchronousProofTest {
     static List<Entry> entries() {
         return CatalogProofs.entries().stream()
-                .filter(entry -> entry.load(4, Map.of()).isAltered())
+                .filter(entry -> !SynchronousOrByzantineProofTest.covers(entry))
                 .toList();
     }
 
