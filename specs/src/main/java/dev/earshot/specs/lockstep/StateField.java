@@ -48,7 +48,7 @@ final class StateField {
         } catch (IllegalAccessException e) {
             throw new ProtocolException(
                     StateFields.named(field) + " cannot be reached by reflection; open its package to"
-                            + " dev.earshot.specs.lockstep",
+                            + " the modules dev.earshot.specs and dev.earshot.verifier",
                     e);
         }
     }
