@@ -41,8 +41,10 @@ class ReplayTest {
     private static final Protocol<ToyOneThirdRule<Integer>> ONE_THIRD_RULE =
             Protocol.of(() -> new ToyOneThirdRule<Integer>());
 
-    /** What processes that break the rules share. */
-    private static final AtomicInteger COUNT = new AtomicInteger();
+    /** Not a field of the test: all classes that an algorithm reaches are searched for static state. */
+    private static final class Shared {
+        static final AtomicInteger COUNT = new AtomicInteger();
+    }
 
     private static Schedule schedule(Protocol<?> protocol, List<Object> inputs, HeardOfSets... rounds) {
         return new Schedule(
@@ -345,7 +347,7 @@ class ReplayTest {
 
     /** Is not the same in every object, which is forbidden. */
     static final class Fickle extends RoundProcess<Integer, Integer> {
-        final int mine = COUNT.incrementAndGet();
+        final int mine = Shared.COUNT.incrementAndGet();
         int x;
 
         @Override
@@ -392,7 +394,7 @@ class ReplayTest {
     @Test
     void a_run_that_waits_for_what_is_never_sent_ends_at_the_limit() throws InterruptedException {
         Protocol<OnlyOnce> protocol = Protocol.of(OnlyOnce::new);
-        COUNT.set(0);
+        Shared.COUNT.set(0);
 
         Replay replay =
                 Replay.of(protocol, schedule(protocol, List.of(7, 8), HeardOfSets.complete(2)), Duration.ofMillis(50));
@@ -424,7 +426,7 @@ class ReplayTest {
         final class Only extends Round<Integer> {
             @Override
             public void send(Outbox<Integer> out) {
-                if (COUNT.incrementAndGet() <= 2) {
+                if (Shared.COUNT.incrementAndGet() <= 2) {
                     out.broadcast(x);
                 }
             }
