@@ -25,5 +25,6 @@ class WitnessTest {
                     "dev.earshot.verifier.independence",
                     "dev.earshot.verifier.graph",
                     "dev.earshot.specs..",
+                    "org.jspecify..",
                     "java..");
 }
