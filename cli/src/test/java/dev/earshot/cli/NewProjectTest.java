@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,6 +62,31 @@ class NewProjectTest {
     }
 
     @Tag("heavy")
+    @Test
+    void the_readme_of_every_copy_simulates_or_samples_it() throws IOException {
+        compiled(Catalog.names()).close();
+
+        SoftAssertions softly = new SoftAssertions();
+        for (String name : Catalog.names()) {
+            String line = Files.readAllLines(folder.resolve(name + "/README.md")).stream()
+                    .filter(each -> each.matches("\\./earshot (simulate|sample) .*"))
+                    .findFirst()
+                    .orElseThrow();
+            boolean samples = line.startsWith("./earshot sample");
+            String more = " --classpath classes" + (samples ? " --rounds 100" : "");
+
+            Ran ran = Ran.in(folder, (line.replace("./earshot ", "") + more).split(" "));
+
+            // a sample may miss a reachable state, and a run of LeaderLease does not end with results of all
+            boolean mayBeUndecided = samples || name.equals("LeaderLease");
+            softly.assertThat(ran.exit())
+                    .as("%s%n%s", line, ran.both())
+                    .isIn(mayBeUndecided ? List.of(0, 2) : List.of(0));
+        }
+        softly.assertAll();
+    }
+
+    @Tag("heavy")
     @ParameterizedTest
     @ValueSource(strings = {"LastVoting", "AlteredAte", "NonBlockingCommit"})
     void a_copy_is_proved(String name) throws IOException {
@@ -102,7 +128,9 @@ class NewProjectTest {
                                      ./earshot sample MyEIGByz --n 4 -P f=1
                         """.formatted(
                                 Catalog.find("EIGByz").orElseThrow().unproved().orElseThrow(), VERSION));
-        assertThat(folder.resolve("my votes/README.md")).content().contains("on random runs, which proves nothing");
+        assertThat(folder.resolve("my votes/README.md"))
+                .content()
+                .contains("on random runs, which proves nothing", "./earshot sample MyEIGByz --n 4 -P f=1\n");
     }
 
     @Test

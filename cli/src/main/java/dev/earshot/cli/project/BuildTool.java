@@ -14,7 +14,7 @@ enum BuildTool {
             "gradle/",
             ".kts",
             "gradle build",
-            "Gradle 8.2 or newer",
+            "Gradle (tested with 9.3.1)",
             "gradle.properties",
             "(?m)^[ \\t]*earshotVersion[ \\t]*[=:][ \\t]*");
 

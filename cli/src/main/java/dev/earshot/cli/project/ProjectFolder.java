@@ -182,9 +182,7 @@ record ProjectFolder(Path root, Path shown) {
                         tool.command,
                         "needs",
                         tool.requirement,
-                        "check",
-                        starter.check(),
-                        "group",
-                        starter.group()));
+                        "examples",
+                        "./earshot " + String.join("\n./earshot ", starter.examples())));
     }
 }

@@ -4,7 +4,9 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Spec.Synchrony;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -15,12 +17,10 @@ import org.jspecify.annotations.NullMarked;
  * The algorithm with which a project starts, and its test.
  *
  * @param sources the Java files, by their paths in the project
- * @param parameters values that suit a group of {@link #N}
- * @param unproved why the test samples the claims and does not prove them
+ * @param original the algorithm of the catalogue that is copied; empty for that of the tutorial
  */
 @NullMarked
-record Starter(
-        JavaNames names, Map<String, String> sources, Map<String, Integer> parameters, Optional<String> unproved) {
+record Starter(JavaNames names, Map<String, String> sources, Optional<Entry> original) {
     /** The algorithm that the tutorial ends with. */
     static final String TUTORIAL = "TwoThirdsVote";
 
@@ -36,7 +36,7 @@ record Starter(
         Map<String, JavaSource> originals =
                 Map.of(TUTORIAL, new JavaSource(Templates.text("/tutorial/" + TUTORIAL + ".java")));
         Map<String, String> renamed = Map.of(TUTORIAL, names.className());
-        return of(names, DecidingProcess.class, originals, renamed, "", Map.of(), Optional.empty());
+        return of(names, DecidingProcess.class, originals, renamed, "", Optional.empty());
     }
 
     /**
@@ -55,7 +55,7 @@ record Starter(
             type = type.getSuperclass();
         }
         String notice = "// A modified copy of %s from Earshot " + Templates.version() + ", Apache License 2.0.\n";
-        return of(names, type, originals, renamed, notice, entry.defaults(N), entry.unproved());
+        return of(names, type, originals, renamed, notice, Optional.of(entry));
     }
 
     private static Starter of(
@@ -64,10 +64,9 @@ record Starter(
             Map<String, JavaSource> originals,
             Map<String, String> renamed,
             String notice,
-            Map<String, Integer> parameters,
-            Optional<String> unproved) {
+            Optional<Entry> original) {
         // a name of the test's own, so that all other words of the test are those that it uses
-        JavaSource test = new JavaSource(test(names.packageName(), "$", parameters, unproved));
+        JavaSource test = new JavaSource(test(names.packageName(), "$", original));
         for (String name : renamed.values()) {
             boolean used = Stream.concat(originals.values().stream(), Stream.of(test))
                     .anyMatch(source -> source.words().contains(name));
@@ -81,9 +80,8 @@ record Starter(
                 names.file("main", renamed.getOrDefault(name, name)),
                 notice.replace("%s", name) + source.copy(names.packageName(), renamed)));
         sources.put(
-                names.file("test", names.className() + "Test"),
-                test(names.packageName(), names.className(), parameters, unproved));
-        return new Starter(names, sources, parameters, unproved);
+                names.file("test", names.className() + "Test"), test(names.packageName(), names.className(), original));
+        return new Starter(names, sources, original);
     }
 
     /** Whether the copy uses public types of other algorithms of the catalogue. */
@@ -92,17 +90,38 @@ record Starter(
                 .anyMatch(text -> text.contains("\nimport " + Catalog.class.getPackageName() + "."));
     }
 
+    /** Why the test samples the claims and does not prove them. */
+    Optional<String> unproved() {
+        return original.flatMap(Entry::unproved);
+    }
+
+    /** The arguments of commands to try, the first of which is {@link #check}. */
+    List<String> examples() {
+        String subject = " " + names.className() + " " + group();
+        // a run keeps to the assumptions of these only with timeouts or an adversary that suit the parameters
+        boolean needsSetting = original.filter(entry -> entry.synchrony() == Synchrony.SYNCHRONOUS
+                        || entry.load(N, Map.of()).isAltered())
+                .isPresent();
+        return needsSetting
+                ? Stream.of(check(), "sample" + subject).distinct().toList()
+                : List.of(check(), "simulate" + subject, "run" + subject);
+    }
+
     /** The options that choose a group and its parameters. */
-    String group() {
+    private String group() {
         return "--n " + N
-                + parameters.entrySet().stream()
+                + parameters(original).entrySet().stream()
                         .map(each -> " -P " + each.getKey() + "=" + each.getValue())
                         .collect(Collectors.joining());
     }
 
     /** The arguments of the command that checks the claims as the test does. */
     String check() {
-        return unproved.isEmpty() ? "verify " + names.className() : "sample " + names.className() + " " + group();
+        return unproved().isEmpty() ? "verify " + names.className() : "sample " + names.className() + " " + group();
+    }
+
+    private static Map<String, Integer> parameters(Optional<Entry> original) {
+        return original.map(entry -> entry.defaults(N)).orElse(Map.of());
     }
 
     private static boolean isOfCatalogue(Class<?> type) {
@@ -116,11 +135,11 @@ record Starter(
                 .anyMatch(member -> member.getSimpleName().equals(name));
     }
 
-    private static String test(
-            String packageName, String protocol, Map<String, Integer> parameters, Optional<String> unproved) {
-        String arguments = parameters.entrySet().stream()
+    private static String test(String packageName, String protocol, Optional<Entry> original) {
+        String arguments = parameters(original).entrySet().stream()
                 .map(each -> "\"" + each.getKey() + "\", " + each.getValue())
                 .collect(Collectors.joining(", "));
+        Optional<String> unproved = original.flatMap(Entry::unproved);
         return Templates.filled(
                 unproved.isEmpty() ? "ProtocolTest.java" : "SampledTest.java",
                 Map.of(
