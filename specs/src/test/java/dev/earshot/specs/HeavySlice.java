@@ -1,5 +1,6 @@
 package dev.earshot.specs;
 
+import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestTag;
@@ -29,6 +30,14 @@ public final class HeavySlice implements PostDiscoveryFilter {
     public FilterResult apply(TestDescriptor test) {
         return FilterResult.includedIf(!test.getTags().contains(TestTag.create("heavy"))
                 || !(test.getSource().orElse(null) instanceof MethodSource method)
-                || Math.floorMod((method.getClassName() + "#" + method.getMethodName()).hashCode(), count) == index);
+                || sliceOf(method) == index);
+    }
+
+    /** The methods of a class are dealt out in the order of their names, so the parts of a long test fall apart. */
+    private int sliceOf(MethodSource method) {
+        long before = Stream.of(method.getJavaMethod().getDeclaringClass().getDeclaredMethods())
+                .filter(other -> !other.isSynthetic() && other.getName().compareTo(method.getMethodName()) < 0)
+                .count();
+        return Math.floorMod(method.getClassName().hashCode() + before, count);
     }
 }

@@ -3,8 +3,10 @@ package dev.earshot.specs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestTag;
@@ -13,8 +15,17 @@ import org.junit.platform.engine.support.descriptor.AbstractTestDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 
 class HeavySliceTest {
+    private interface Parts {
+        void first();
+
+        void second();
+
+        void third();
+    }
+
     private static TestDescriptor method(String name, String tag) {
-        return new AbstractTestDescriptor(UniqueId.forEngine(name), name, MethodSource.from("SomeTest", name)) {
+        return new AbstractTestDescriptor(
+                UniqueId.forEngine(name), name, MethodSource.from(Parts.class.getName(), name)) {
             @Override
             public Type getType() {
                 return Type.TEST;
@@ -27,18 +38,23 @@ class HeavySliceTest {
         };
     }
 
-    private static long slicesWith(TestDescriptor test) {
-        return IntStream.range(0, 7)
-                .filter(index -> new HeavySlice(index + "/7").apply(test).included())
-                .count();
+    private static List<Integer> slicesWith(String name, String tag) {
+        return IntStream.range(0, 3)
+                .filter(index ->
+                        new HeavySlice(index + "/3").apply(method(name, tag)).included())
+                .boxed()
+                .toList();
     }
 
     @Test
-    void a_heavy_test_is_in_one_slice_and_any_other_test_in_all() {
-        for (int number = 0; number < 50; number++) {
-            assertThat(slicesWith(method("test_" + number, "heavy"))).isEqualTo(1);
-            assertThat(slicesWith(method("test_" + number, "catalogue"))).isEqualTo(7);
-        }
+    void each_part_of_a_heavy_test_is_in_a_slice_of_its_own() {
+        assertThat(Stream.of("first", "second", "third").map(name -> slicesWith(name, "heavy")))
+                .containsExactlyInAnyOrder(List.of(0), List.of(1), List.of(2));
+    }
+
+    @Test
+    void any_other_test_is_in_all_slices() {
+        assertThat(slicesWith("first", "catalogue")).containsExactly(0, 1, 2);
     }
 
     @Test
