@@ -335,8 +335,7 @@
       <properties>
         <test.groups.excluded/>
         <earshot.test.full>true</earshot.test.full>
-        <test.compiler/>
-        <test.compiler.long/>
+        <test.compiler>${test.compiler.long}</test.compiler>
       </properties>
     </profile>
   </profiles>
