@@ -2,6 +2,8 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,10 +55,25 @@ class ExplainCommandTest {
         assertThat(ran.out()).contains("Tell: may be heard late, PROVED for all n", "RESULT late=1 unknown=1");
     }
 
+    /** Late messages can show a majority for a copy that its holders have since left behind. */
     @Test
     @Tag("heavy")
-    void a_counter_that_gossips_maps_bears_late_messages() {
+    void a_claim_about_a_present_majority_does_not_bear_late_messages() {
         Ran ran = Ran.in(folder, "explain", "GossipCounter", "--late");
+
+        assertThat(ran.out()).contains("Gossip: UNKNOWN", "is the copy of a majority", "RESULT late=0 unknown=1");
+    }
+
+    @Test
+    @Tag("heavy")
+    void a_counter_that_gossips_maps_bears_late_messages() throws IOException {
+        String source = Files.readString(Repository.root()
+                        .resolve("protocols/src/main/java/dev/earshot/protocols/gossip/GossipCounter.java"))
+                .replace("GossipCounter", "LateCounter")
+                .replace("&& 2 * before.count(q -> q.counts.equals(p.counts)) > before.n()", "");
+        Path classes = Javac.compiled(folder, "dev.earshot.protocols.gossip.LateCounter", source);
+
+        Ran ran = Ran.in(folder, "explain", "LateCounter", "--late", "--classpath", classes.toString());
 
         assertThat(ran.out())
                 .contains(
