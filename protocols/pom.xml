@@ -12,7 +12,7 @@
 
   <properties>
     <test.compiler>${test.compiler.long}</test.compiler>
-    <!-- the proofs of the catalogue take longest; begun late, they leave the other JVM idle -->
+    <!-- with the tag catalogue, the proofs take longest; begun late, they leave the other JVM idle -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
   </properties>
 
