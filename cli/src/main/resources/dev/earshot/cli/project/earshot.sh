@@ -51,12 +51,38 @@ classes() {
     done | paste -s -d : -
 }
 
-# Whether a source or a build file is newer than the last compilation. Folders count, so a deleted source does.
+# Runs find, with these further arguments, on the sources, their folders under src/main, and the build files.
+sources() {
+  (cd "$home" && find -L . -name '.?*' -prune -o \( -path '*/src/main/*' -o -name pom.xml -o -name '*.gradle' \
+    -o -name '*.gradle.kts' -o -name '*.java' ! -path '*/target/*' ! -path '*/build/*' ! -path '*/src/test/*' \) "$@")
+}
+
+checksums() {
+  sources -type f "$@" -exec cksum {} + | LC_ALL=C sort
+}
+
+# Whether a source differs from the last compilation, or is newer: a build by hand may have compiled another version.
 changed() {
   [ -e "$work/compiled" ] || return 0
-  [ -n "$(cd "$home" && find . -name '.?*' -prune -o -newer .earshot/target/compiled \
-    \( -path '*/src/main/*' -o -name pom.xml -o -name '*.gradle' -o -name '*.gradle.kts' \) -print | head -n 1)" ]
+  [ -n "$(sources -newer .earshot/target/compiled -print | head -n 1)" ] || [ "$(checksums)" != "$(cat "$work/compiled")" ]
 }
+
+# Maven goes by times, so it would skip a changed source that came with an old one, as by rsync -a.
+touch_backdated() {
+  [ -s "$work/compiled" ] || return 0
+  checksums ! -newer .earshot/target/compiled | grep -vxFf "$work/compiled" | while read -r _ _ file; do
+    touch "$home/$file" || fail "'$home/$file' has changed and cannot be touched; the sources must be writable"
+  done
+}
+
+# Prints a class file that is in two folders of the class path $1.
+duplicate() (
+  set -f
+  IFS=:
+  for folder in $1; do
+    (cd "$folder" && find . -name '*.class' ! -name '*-info.class')
+  done | LC_ALL=C sort | uniq -d | head -n 1
+)
 
 resolved || build 'fetching the libraries' @resolve@
 
@@ -66,13 +92,23 @@ case ${1:--} in
   *)
     # stale classes would give a verdict on code that is not in the sources
     if changed || [ -z "$(classes)" ]; then
+      touch_backdated
       rm -f "$work/compiled"
-      : >"$work/compiling.$$"
       trap 'rm -f "$work/compiling.$$"' EXIT
+      checksums >"$work/compiling.$$"
       build 'compiling the project' @compile@
       mv -f "$work/compiling.$$" "$work/compiled"
     fi
     classpath=$(classes)
+    # what a removed module has left would hide the class that was just compiled
+    case " $* " in
+      *' --classpath'[\ =]*) ;;
+      *)
+        twice=$(duplicate "$classpath")
+        [ -z "$twice" ] \
+          || fail "'${twice#./}' is in more than one of '$classpath'; remove the folder that the build does not make, or give --classpath"
+        ;;
+    esac
     ;;
 esac
 

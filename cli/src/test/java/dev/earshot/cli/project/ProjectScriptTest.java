@@ -10,6 +10,8 @@ import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A project's script, with scripts that stand in for Maven and Java. */
 class ProjectScriptTest {
@@ -77,6 +79,35 @@ class ProjectScriptTest {
         assertThat(run("list")).endsWith("\nlist\nexit 2");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"core/src/main/java/Vote.java", "sources/Vote.java"})
+    void a_changed_source_with_an_old_time_is_compiled(String name) throws Exception {
+        Path source = project.resolve(name);
+        Files.createDirectories(source.getParent());
+        Files.writeString(source, "right");
+        run("verify");
+        assertThat(run("verify")).doesNotContain(COMPILING);
+
+        Files.writeString(source, "wrong");
+        Files.setLastModifiedTime(source, FileTime.fromMillis(0));
+
+        assertThat(run("verify")).startsWith(COMPILING);
+        assertThat(Files.getLastModifiedTime(source)).isGreaterThan(FileTime.fromMillis(0));
+        assertThat(run("verify")).doesNotContain(COMPILING);
+    }
+
+    @Test
+    void a_class_in_two_folders_is_refused_unless_the_class_path_is_given() throws Exception {
+        run("verify");
+        Files.createFile(project.resolve("target/classes/Vote.class"));
+        Files.createFile(project.resolve("core/target/classes/Vote.class"));
+
+        assertThat(run("verify"))
+                .startsWith("error: 'Vote.class' is in more than one of 'my votes/core/target/classes:")
+                .endsWith("exit 3");
+        assertThat(run("verify --classpath=a")).endsWith("exit 2");
+    }
+
     @Test
     void it_fetches_again_what_was_deleted() throws Exception {
         run("list");
@@ -92,8 +123,8 @@ class ProjectScriptTest {
         assertThat(run("-Xbad")).contains("cannot start Earshot").endsWith("exit 3");
     }
 
-    private String run(String argument) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder("sh", "my votes/earshot", argument)
+    private String run(String arguments) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", "sh 'my votes/earshot' " + arguments)
                 .directory(folder.toFile())
                 .redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
