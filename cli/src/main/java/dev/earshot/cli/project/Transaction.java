@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -97,10 +98,18 @@ final class Transaction {
             Path place = staged.resolve(base.relativize(file.getKey()));
             Files.createDirectories(place.getParent());
             Files.write(place, file.getValue());
+            keepPermissions(file.getKey(), place);
             if (scripts.contains(file.getKey())) {
                 // not every file system has the bit; sh earshot works there
                 place.toFile().setExecutable(true, false);
             }
+        }
+    }
+
+    /** An edited file may hold passwords, as {@code gradle.properties} often does. */
+    private static void keepPermissions(Path old, Path staged) throws IOException {
+        if (Files.isRegularFile(old) && Files.getFileAttributeView(old, PosixFileAttributeView.class) != null) {
+            Files.setPosixFilePermissions(staged, Files.getPosixFilePermissions(old));
         }
     }
 

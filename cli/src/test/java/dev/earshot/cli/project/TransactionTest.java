@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,19 @@ class TransactionTest {
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("jars", "pom");
         assertThat(folder.resolve("jars").toFile().list()).containsExactly("old");
         assertThat(folder.resolve("pom")).hasContent("old");
+    }
+
+    @Test
+    void an_edited_file_keeps_its_permissions() throws IOException {
+        Path file = Files.writeString(folder.resolve("gradle.properties"), "old");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        Transaction files = new Transaction(folder);
+        files.write("gradle.properties", "new");
+
+        files.commit();
+
+        assertThat(file).hasContent("new");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
     }
 
     @Test
