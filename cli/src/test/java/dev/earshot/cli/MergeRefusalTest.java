@@ -192,6 +192,13 @@ class MergeRefusalTest {
     }
 
     @Test
+    void a_file_does_not_choose_the_program_of_printed_commands() throws IOException {
+        rewriteBoth(text -> text.replace("\nbegin\n", "\nstudy\t--launcher\tplanted\nbegin\n"));
+
+        assertThat(refusal("merge o")).contains("was made with --launcher planted, and here is no --launcher");
+    }
+
+    @Test
     void a_file_chooses_neither_the_command_nor_where_output_goes() throws IOException {
         rewriteBoth(text -> text.replace("\nbegin\n", "\nstudy\t--record\tplanted.json\nbegin\n"));
         assertThat(refusal("merge o")).contains("was made with --record planted.json, and here is no --record");

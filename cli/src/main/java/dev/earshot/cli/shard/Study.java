@@ -38,6 +38,7 @@ public record Study(Map<String, List<String>> facts) {
             "--record",
             "--format",
             "--classpath",
+            "--launcher",
             "--threads",
             "--workers",
             "--insecure",
