@@ -1,0 +1,151 @@
+package dev.earshot.distribution;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The archive, installed outside the checkout and used as a user does. */
+@DisabledOnOs(OS.WINDOWS)
+class ArchiveTest {
+    private static final String VERSION = System.getProperty("earshot.version");
+    private static final String NAME = "earshot-" + VERSION;
+    private static final Path BUILT = Path.of("target").toAbsolutePath();
+
+    @TempDir
+    static Path home;
+
+    private static Path prefix;
+    private static List<String> unpacked;
+
+    @TempDir
+    Path work;
+
+    @BeforeAll
+    static void install_the_archive_and_delete_what_was_unpacked() throws Exception {
+        prefix = home.resolve("my programs");
+        succeed(home, "tar -xzf '" + BUILT.resolve(NAME + ".tar.gz") + "'");
+        try (Stream<Path> files = Files.walk(home.resolve(NAME))) {
+            unpacked = files.filter(Files::isRegularFile)
+                    .map(file -> home.relativize(file).toString())
+                    .toList();
+        }
+
+        assertThat(succeed(home, NAME + "/bin/earshot install 'my programs' && rm -r " + NAME))
+                .startsWith("INSTALLED earshot " + VERSION + " as ");
+    }
+
+    /** The output of a shell line that exits with 0, with the installation first on PATH. */
+    private static String succeed(Path folder, String line) throws Exception {
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", "-c", line).directory(folder.toFile()).redirectErrorStream(true);
+        Map<String, String> environment = builder.environment();
+        environment.put("HOME", home.toString());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        environment.remove("XDG_CACHE_HOME");
+        environment.put(
+                "PATH",
+                String.join(
+                        File.pathSeparator,
+                        prefix.resolve("bin").toString(),
+                        System.getProperty("maven.home") + "/bin",
+                        environment.get("PATH")));
+        Process process = builder.start();
+        process.getOutputStream().close();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as("%s%n%s", line, output).isZero();
+        return output;
+    }
+
+    @Test
+    void the_zip_has_the_files_of_the_tar() throws IOException {
+        try (ZipFile zip = new ZipFile(BUILT.resolve(NAME + ".zip").toFile())) {
+            assertThat(zip.stream().filter(entry -> !entry.isDirectory()).map(ZipEntry::getName))
+                    .containsExactlyInAnyOrderElementsOf(unpacked);
+        }
+    }
+
+    @Test
+    void the_libraries_are_those_that_the_manifest_names() throws IOException {
+        Path lib = prefix.resolve("lib/earshot");
+        try (JarFile jar = new JarFile(lib.resolve("earshot-cli.jar").toFile());
+                Stream<Path> jars = Files.list(lib.resolve("lib"))) {
+            assertThat(jars.map(file -> lib.relativize(file).toString()))
+                    .containsExactlyInAnyOrder(jar.getManifest()
+                            .getMainAttributes()
+                            .getValue("Class-Path")
+                            .split(" "));
+        }
+    }
+
+    @Test
+    void it_has_scripts_completion_licences_the_manual_and_each_artifact_with_sources_and_javadoc() {
+        assertThat(prefix.resolve("bin/earshot.cmd")).content().contains("\r\n", "earshot-cli.jar");
+        assertThat(prefix.resolve("share/bash-completion/completions/earshot"))
+                .content()
+                .contains("complete -F _complete_earshot");
+        assertThat(Stream.of("LICENSE", "NOTICE", "z3.txt").map(prefix.resolve("lib/earshot/licenses")::resolve))
+                .allMatch(Files::isRegularFile);
+        assertThat(prefix.resolve("share/doc/earshot/docs/tutorial.md")).isNotEmptyFile();
+        for (String module : List.of("specs", "rounds-runtime", "verifier", "protocols", "cli", "maven-plugin")) {
+            for (String kind : List.of(".pom", ".jar", ".jar.sha1", "-sources.jar", "-javadoc.jar")) {
+                assertThat(prefix.resolve("lib/earshot/repository/dev/earshot/earshot-%1$s/%2$s/earshot-%1$s-%2$s%3$s"
+                                .formatted(module, VERSION, kind)))
+                        .isNotEmptyFile();
+            }
+        }
+    }
+
+    @Test
+    void it_proves() throws Exception {
+        assertThat(succeed(work, "earshot verify TwoPhaseCommit")).contains("RESULT proved=9 refuted=0 unknown=0");
+    }
+
+    @Test
+    void it_runs_a_group_of_processes() throws Exception {
+        assertThat(succeed(work, "earshot run LastVoting --n 3 --processes"))
+                .contains("RESULT instances=1 decided=1 undecided=0 refuted=0");
+    }
+
+    @Test
+    void it_runs_an_experiment() throws Exception {
+        succeed(work, "earshot experiment '" + prefix + "/share/doc/earshot/docs/experiments/first.yaml' --out study");
+
+        assertThat(work.resolve("study/runs.csv")).content().hasLineCount(241);
+    }
+
+    /** What this build fetched stands in for Maven Central, so that the test needs no network. */
+    @Test
+    void a_new_project_builds_from_an_empty_maven_repository() throws Exception {
+        Files.writeString(work.resolve("settings.xml"), """
+                <settings>
+                  <localRepository>%s</localRepository>
+                  <mirrors><mirror><id>fetched</id><mirrorOf>central</mirrorOf><url>%s</url></mirror></mirrors>
+                </settings>
+                """.formatted(
+                work.resolve("empty"), Path.of(System.getProperty("fetched")).toUri()));
+
+        String output =
+                succeed(work, "earshot new made && mv made moved && cd moved && mvn -B -s ../settings.xml verify");
+
+        assertThat(output).containsPattern("Tests run: [1-9][0-9]*, Failures: 0, Errors: 0, Skipped: 0");
+        assertThat(work.resolve("empty/dev/earshot/earshot-verifier/" + VERSION + "/_remote.repositories"))
+                .content()
+                .doesNotContain(">fetched=");
+    }
+}
