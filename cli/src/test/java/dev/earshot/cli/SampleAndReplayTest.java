@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SampleAndReplayTest {
     @TempDir
@@ -39,6 +41,28 @@ class SampleAndReplayTest {
         Golden.compare("sample-holds.txt", ran.out());
         assertThat(ran.err()).isEmpty();
         assertThat(ran.exit()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sample", "explore"})
+    void a_counterexample_is_shown_and_replays_although_the_default_folder_cannot_be_written(String command)
+            throws IOException {
+        String classes = Tutorial.compiled(folder, "MajorityVote");
+        Files.writeString(folder.resolve("target"), "not a folder");
+
+        Ran ran = earshot(command, "tutorial.MajorityVote", "--n", "3", "--classpath", classes);
+
+        assertThat(ran.exit()).as(ran.err()).isEqualTo(1);
+        for (String line :
+                ran.out().lines().filter(it -> it.contains("replay:")).toList()) {
+            Path kept = Path.of(line.replaceAll(".* replay '?(.*json)'? .*", "$1"));
+            assertThat(earshot("replay", kept.toString(), "--classpath", classes)
+                            .out())
+                    .contains("same=true");
+            Files.delete(kept);
+            Files.delete(kept.getParent());
+        }
+        assertThat(ran.out()).contains("replay:");
     }
 
     @Test

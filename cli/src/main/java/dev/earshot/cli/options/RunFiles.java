@@ -5,6 +5,8 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Locale;
@@ -38,9 +40,33 @@ public final class RunFiles {
      * @throws InputException if it cannot be written
      */
     public Kept keep(Protocol<?> protocol, String claim, Trace trace) {
-        Path file = folder.resolve(unused(Recordings.fileName(command, protocol.name(), claim)));
-        Recordings.write(console, file, protocol, trace);
+        Path file = write(
+                console, folder.resolve(unused(Recordings.fileName(command, protocol.name(), claim))), protocol, trace);
         return new Kept(file, classPath.replaying(file));
+    }
+
+    /**
+     * Writes a counterexample, and tells where it is. If the default folder cannot be written, as in a read-only
+     * working directory, that is a temporary folder: the verdict must not be lost for want of a file.
+     *
+     * @throws InputException if it cannot be written
+     */
+    public static Path write(Console console, Path file, Protocol<?> protocol, Trace trace) {
+        try {
+            Recordings.write(console, file, protocol, trace);
+            return file;
+        } catch (InputException unwritable) {
+            if (!DEFAULT.equals(file.getParent())) {
+                throw unwritable;
+            }
+            try {
+                Path elsewhere = Files.createTempDirectory("earshot-run-").resolve(file.getFileName());
+                Recordings.write(console, elsewhere, protocol, trace);
+                return elsewhere;
+            } catch (IOException e) {
+                throw Recordings.unwritable("the run", DEFAULT, e, "--out");
+            }
+        }
     }
 
     /**

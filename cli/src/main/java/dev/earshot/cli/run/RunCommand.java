@@ -220,8 +220,7 @@ public final class RunCommand extends Question {
                         .map(record -> Trace.execute(algorithm, record.toSchedule())));
         if (trace.flatMap(Trace::violation).isPresent()) {
             Refutation<P> refutation = new Refutation<>(algorithm, trace.get(), false);
-            Path kept = options.kept("run", refutation);
-            Recordings.write(console, kept, algorithm, trace.get());
+            Path kept = RunFiles.write(console, options.kept("run", refutation), algorithm, trace.get());
             return ran.refuted(refutation, kept, protocol.classPath.replaying(kept));
         }
         if (ran.tally().failure().isPresent()) {

@@ -4,7 +4,6 @@ import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.ProgressBar;
-import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.options.GroupOptions;
 import dev.earshot.cli.options.OptionValues;
@@ -186,8 +185,7 @@ public final class SampleCommand extends Question implements Shardable {
                 .shrink(sample.failure().get());
         Refutation<P> refutation = new Refutation<>(
                 algorithm, smallest, !smallest.violation().orElseThrow().isIndeterminate());
-        Path file = folder.resolve(refutation.fileName("sample"));
-        Recordings.write(console, file, algorithm, smallest);
+        Path file = RunFiles.write(console, folder.resolve(refutation.fileName("sample")), algorithm, smallest);
         return answer.refuted(refutation, file, protocol.classPath.replaying(file));
     }
 

@@ -172,8 +172,7 @@ public final class SimulateCommand extends Question implements Shardable {
                                 .toSchedule()));
         if (trace.violation().isPresent()) {
             Refutation<P> refutation = new Refutation<>(algorithm, trace, false);
-            Path kept = options.kept("simulate", refutation);
-            Recordings.write(console, kept, algorithm, trace);
+            Path kept = RunFiles.write(console, options.kept("simulate", refutation), algorithm, trace);
             return found.refuted(refutation, kept, protocol.classPath.replaying(kept));
         }
         if (failing.isPresent() && failing.get().episode().failure().isPresent()) {
