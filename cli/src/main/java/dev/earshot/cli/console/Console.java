@@ -38,7 +38,7 @@ public record Console(
         boolean dumb = "dumb".equals(environment.get("TERM"));
         return new Console(
                 Path.of("").toAbsolutePath(),
-                caches(environment.get("XDG_CACHE_HOME")),
+                caches(environment.get("XDG_CACHE_HOME"), environment.getOrDefault("HOME", "")),
                 utf8(FileDescriptor.out),
                 utf8(FileDescriptor.err),
                 Boolean.getBoolean("earshot.err.terminal") && !dumb,
@@ -49,8 +49,9 @@ public record Console(
     }
 
     /** As the XDG Base Directory Specification says: a relative path does not count. */
-    private static Path caches(String configured) {
-        Path home = Path.of(System.getProperty("user.home"), ".cache");
+    private static Path caches(String configured, String variable) {
+        // Java ignores HOME, and knows no home of a container's or a service's user
+        Path home = Path.of(variable.startsWith("/") ? variable : System.getProperty("user.home"), ".cache");
         Path chosen = configured == null || configured.isEmpty() ? home : Path.of(configured);
         return (chosen.isAbsolute() ? chosen : home).resolve("earshot");
     }
