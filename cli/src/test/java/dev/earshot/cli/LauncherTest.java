@@ -365,7 +365,7 @@ class LauncherTest {
             throws Exception {
         archive("old");
         write(folder.resolve("a/lib/earshot/notes.txt"), "mine");
-        write(folder.resolve("b/bin/earshot"), "mine");
+        write(folder.resolve("b/bin/earshot"), "EARSHOT_JAVA_OPTS=-Xmx8g exec ~/earshot/earshot");
         launch("install", "c");
         write(clone.resolve("distribution/target/earshot-1.0.tar.gz"), "damaged");
 
