@@ -27,6 +27,10 @@
         <include>NOTICE</include>
         <include>benchmarks/README.md</include>
         <include>docs/**</include>
+        <!-- the sources that the pages link to -->
+        <include>protocols/src/main/java/dev/**</include>
+        <include>protocols/src/test/java/**/Broken*.java</include>
+        <include>specs/src/main/java/dev/earshot/specs/Consensus.java</include>
       </includes>
       <!-- what trying the examples in a clone leaves behind; some of it is private keys -->
       <excludes>

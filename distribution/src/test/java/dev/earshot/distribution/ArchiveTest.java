@@ -7,9 +7,11 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -112,8 +114,25 @@ class ArchiveTest {
     }
 
     @Test
+    void the_links_of_the_installed_manual_lead_to_files() throws IOException {
+        Pattern link = Pattern.compile("]\\(([\\w./-]+\\.\\w+)[#)]");
+        List<Path> linked = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(prefix.resolve("share/doc/earshot"))) {
+            for (Path page :
+                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
+                link.matcher(Files.readString(page))
+                        .results()
+                        .forEach(it -> linked.add(page.resolveSibling(it.group(1))));
+            }
+        }
+
+        assertThat(linked).hasSizeGreaterThan(100).filteredOn(Files::notExists).isEmpty();
+    }
+
+    @Test
     void it_proves() throws Exception {
         assertThat(succeed(work, "earshot verify TwoPhaseCommit")).contains("RESULT proved=9 refuted=0 unknown=0");
+        assertThat(home.resolve(".cache/earshot")).isNotEmptyDirectory();
     }
 
     @Test
