@@ -168,7 +168,7 @@ public sealed interface Verdict {
         /** The claims, as in {@code "validity" and "agreement"}; just their number if there are many. */
         public String others() {
             return claims.size() > 2
-                    ? claims.size() + " claims that are not"
+                    ? claims.size() + " unproved claims"
                     : claims.stream().map(claim -> "\"" + claim + "\"").collect(Collectors.joining(" and "));
         }
 

@@ -38,7 +38,7 @@ final class Explanation {
         return given.broken()
                 ? "its proof rests on " + others
                         + (given.claims().size() == 1 ? ", which is not true" : ", of which not all are true")
-                : "it is proved if these are, which are not: " + others;
+                : "its proof uses these unproved claims: " + others;
     }
 
     /**
