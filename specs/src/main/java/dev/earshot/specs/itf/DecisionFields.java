@@ -11,7 +11,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Migrates recorded states that hold a decision in two fields, {@code decided} and {@code decision}, to the one
- * optional field of {@link DecidingProcess}. No recorded value is dropped, so a changed trace still differs.
+ * optional field of {@link DecidingProcess}. Only the default value in {@code decision} of an undecided process is
+ * dropped; any other change of a trace still makes it differ.
  */
 @NullMarked
 final class DecisionFields {
