@@ -19,13 +19,11 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -40,7 +38,6 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
     /** The first byte of a certificate that is not text. */
     private static final byte DER_SEQUENCE = 0x30;
 
-    private static final Pattern PKCS8 = Pattern.compile("-BEGIN PRIVATE KEY-+([^-]+)-");
     private static final char[] NO_PASSWORD = {};
 
     /** @throws RefusedException if they are not such */
@@ -152,16 +149,15 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
     private static KeyStore.PrivateKeyEntry pem(KeyFiles files) throws GeneralSecurityException {
         Certificate[] chain = certificates(files.certificate());
         Path file = files.key().orElseThrow();
-        Matcher key = PKCS8.matcher(new String(decoded(file), StandardCharsets.US_ASCII));
-        if (!key.find()) {
-            throw new RefusedException(
-                    file + " has no key in unencrypted PKCS#8; convert it with openssl pkcs8 -topk8 -nocrypt");
+        PKCS8EncodedKeySpec key = PemKey.read(new String(decoded(file), StandardCharsets.US_ASCII), file);
+        String algorithm = chain[0].getPublicKey().getAlgorithm();
+        try {
+            return new KeyStore.PrivateKeyEntry(
+                    KeyFactory.getInstance(algorithm).generatePrivate(key), chain);
+        } catch (InvalidKeySpecException e) {
+            throw new RefusedException("the key " + file + " is no " + algorithm + " key, as that of the certificate "
+                    + files + " is; give the two that were made together");
         }
-        return new KeyStore.PrivateKeyEntry(
-                KeyFactory.getInstance(chain[0].getPublicKey().getAlgorithm())
-                        .generatePrivate(
-                                new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(key.group(1)))),
-                chain);
     }
 
     private static KeyStore.PrivateKeyEntry store(KeyFiles files) throws GeneralSecurityException, IOException {
