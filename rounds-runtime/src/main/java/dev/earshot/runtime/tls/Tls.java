@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
@@ -27,6 +28,8 @@ import javax.net.ssl.TrustManager;
 public final class Tls {
     /** The holder name of a client. */
     public static final String CLIENT = "client";
+
+    private static final int REST_OF_HANDSHAKE = 1 << 16;
 
     private final KeyFiles files;
     private final String group;
@@ -115,8 +118,32 @@ public final class Tls {
 
     /** The same over a connected socket, after the handshake. */
     public Socket secure(boolean connecting, String host, Socket plain, List<String> holders) throws IOException {
+        return handshake(connecting, host, plain, holders, true);
+    }
+
+    /**
+     * As {@link #secure} for an accepted socket, but the caller closes that socket. After a failed handshake this waits
+     * until the other end has hung up, or the socket's timeout has passed: in TLS 1.3 a client is still writing when
+     * its certificate is refused, and a reset would reach it before the reason.
+     */
+    public Socket accept(Socket plain, List<String> holders) throws IOException {
+        try {
+            return handshake(false, null, plain, holders, false);
+        } catch (SSLException e) {
+            try {
+                plain.shutdownOutput();
+                plain.getInputStream().readNBytes(REST_OF_HANDSHAKE);
+            } catch (IOException gone) {
+                e.addSuppressed(gone);
+            }
+            throw e;
+        }
+    }
+
+    private Socket handshake(boolean connecting, String host, Socket plain, List<String> holders, boolean autoClose)
+            throws IOException {
         SSLSocket socket =
-                (SSLSocket) context(holders).getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+                (SSLSocket) context(holders).getSocketFactory().createSocket(plain, host, plain.getPort(), autoClose);
         socket.setUseClientMode(connecting);
         socket.setSSLParameters(parameters(connecting));
         socket.startHandshake();

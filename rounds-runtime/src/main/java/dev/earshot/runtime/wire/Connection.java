@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 
 /**
@@ -34,6 +35,9 @@ public final class Connection implements AutoCloseable {
 
     private static final int BUFFER = 1 << 20;
     private static final int TLS_ALERT = 21;
+    /** The JDK tells which alert the other end has sent only in the message. */
+    private static final Pattern CERTIFICATE_ALERT =
+            Pattern.compile("Received fatal alert: (\\w*certificate|unknown_ca)");
 
     private final Socket plain;
     private final DataInputStream in;
@@ -50,14 +54,13 @@ public final class Connection implements AutoCloseable {
 
     /** Over a socket that a member has accepted, if one of the holders is at its other end. */
     static Connection accepted(Socket plain, Optional<Tls> tls, List<String> holders) throws IOException {
-        return over(false, null, plain, tls, holders);
+        configure(plain);
+        return new Connection(plain, tls.isPresent() ? tls.get().accept(plain, holders) : plain);
     }
 
-    private static Connection over(
-            boolean connecting, String host, Socket plain, Optional<Tls> tls, List<String> holders) throws IOException {
+    private static void configure(Socket plain) throws IOException {
         plain.setTcpNoDelay(true);
         plain.setSoTimeout((int) SILENCE.toMillis());
-        return new Connection(plain, tls.isPresent() ? tls.get().secure(connecting, host, plain, holders) : plain);
     }
 
     /**
@@ -71,7 +74,10 @@ public final class Connection implements AutoCloseable {
         Connection connection = null;
         try {
             plain.connect(new InetSocketAddress(where.host(), where.clientPort()), (int) SILENCE.toMillis());
-            connection = over(true, where.host(), plain, tls, List.of("p" + process));
+            configure(plain);
+            connection = new Connection(
+                    plain,
+                    tls.isPresent() ? tls.get().secure(true, where.host(), plain, List.of("p" + process)) : plain);
             if (tls.isEmpty()) {
                 // two empty messages, which a member that expects TLS answers with an alert
                 connection.out.write(new byte[2 * Integer.BYTES]);
@@ -86,6 +92,12 @@ public final class Connection implements AutoCloseable {
             String who = "p" + process + " at " + where.host() + ":" + where.clientPort();
             if (e instanceof UnknownHostException) {
                 throw new RefusedException("the host of " + who + " is unknown; correct its name, or give its address");
+            }
+            if (e instanceof SSLException
+                    && CERTIFICATE_ALERT.matcher(String.valueOf(e.getMessage())).find()) {
+                throw new RefusedException(
+                        who + " is up, and refuses the certificate that it was shown; its log says"
+                                + " why; give a certificate of an authority that it trusts, or add yours to its authority file");
             }
             if (e instanceof MalformedException
                     || e instanceof SSLException && !(e.getCause() instanceof IOException)) {

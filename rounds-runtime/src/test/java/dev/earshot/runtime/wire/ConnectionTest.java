@@ -9,12 +9,17 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.tls.KeyFiles;
 import dev.earshot.runtime.tls.TestAuthority;
 import dev.earshot.runtime.tls.Tls;
+import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -89,7 +94,7 @@ class ConnectionTest {
         Files.writeString(foreign.authority(), both);
         Tls server = tls(own, "p0");
         Tls client = tls(foreign, "client");
-        assertThatThrownBy(() -> connect(server, client)).isInstanceOfAny(RefusedException.class, IOException.class);
+        assertThatThrownBy(() -> connect(server, client)).isInstanceOf(RefusedException.class);
 
         Files.writeString(own.authority(), both);
         connect(server, client);
@@ -97,6 +102,40 @@ class ConnectionTest {
         connect(server, client);
 
         assertThat(server.refused()).isOne();
+    }
+
+    @Test
+    void a_client_that_is_still_writing_learns_that_its_certificate_is_refused() throws IOException {
+        KeyFiles own = files("p0");
+        KeyFiles foreign = files(new TestAuthority("g"), "client", "127.0.0.1", TestAuthority.VALID);
+        Files.writeString(foreign.authority(), Files.readString(own.authority()), StandardOpenOption.APPEND);
+        Tls client = tls(foreign, "client");
+        ClientPort port =
+                new ClientPort(where, Optional.of(tls(own, "p0")), List.of("client"), "hello", Connection::read);
+        // writes its last flight so slowly that the member has refused the certificate before the end
+        Socket slow = new Socket(where.host(), where.clientPort()) {
+            @Override
+            public OutputStream getOutputStream() throws IOException {
+                return new FilterOutputStream(super.getOutputStream()) {
+                    @Override
+                    public void write(byte[] bytes, int from, int length) throws IOException {
+                        out.write(bytes, from, length);
+                        LockSupport.parkNanos(100_000_000);
+                    }
+                };
+            }
+        };
+
+        try (port;
+                slow) {
+            assertThatThrownBy(() -> client.secure(true, where.host(), slow, List.of("p0"))
+                            .getInputStream()
+                            .read())
+                    .hasMessageContaining("Received fatal alert");
+            assertThatThrownBy(() -> Connection.to(0, where, Optional.of(client), "hello"))
+                    .isInstanceOf(RefusedException.class)
+                    .hasMessageContaining("is up, and refuses the certificate that it was shown");
+        }
     }
 
     @Test
