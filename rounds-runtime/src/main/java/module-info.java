@@ -15,6 +15,8 @@ open module dev.earshot.runtime {
     requires akka.remote;
     requires akka.stream;
     requires de.siegmar.fastcsv;
+    requires io.prometheus.metrics.exporter.httpserver;
+    requires io.prometheus.metrics.model;
     requires jdk.httpserver;
     requires jdk.unsupported;
     requires micrometer.registry.prometheus;

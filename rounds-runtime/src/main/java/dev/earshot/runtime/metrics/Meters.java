@@ -1,6 +1,5 @@
 package dev.earshot.runtime.metrics;
 
-import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -8,9 +7,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.exporter.httpserver.HTTPServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,17 +40,16 @@ public final class Meters implements AutoCloseable {
     /** In a registry of their own, which Prometheus reads at {@code /metrics}, over plain HTTP. */
     public static Meters served(InetSocketAddress address) throws IOException {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        HttpServer server = HttpServer.create(address, 0);
-        server.createContext("/metrics", exchange -> {
-            try (exchange) {
-                byte[] text = registry.scrape().getBytes(StandardCharsets.UTF_8);
-                exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
-                exchange.sendResponseHeaders(200, text.length);
-                exchange.getResponseBody().write(text);
-            }
-        });
-        server.start();
-        return new Meters(registry, () -> server.stop(0));
+        if (address.isUnresolved()) {
+            throw new UnknownHostException(address.getHostString());
+        }
+        HTTPServer server = HTTPServer.builder()
+                .inetAddress(address.getAddress())
+                .port(address.getPort())
+                .registry(registry.getPrometheusRegistry())
+                .executorService(new ScrapeThreads())
+                .buildAndStart();
+        return new Meters(registry, server::close);
     }
 
     /** Adds a number that only grows. */
