@@ -17,6 +17,9 @@ import dev.earshot.specs.PackageSize;
 
 @AnalyzeClasses(packages = "dev.earshot.runtime", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+    private static final String SHELL = "Member|MemberBuilder|MemberThread|Node|Requests|Subscribers|Telemetry";
+    private static final String SOCKETS = "ClientPort|Connection|Daemons|Endpoint";
+
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =
             classes().should(new InitialisationOrder());
@@ -158,6 +161,26 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .haveNameMatching(
                     "java\\.lang\\.Thread|java\\.util\\.(Random|SplittableRandom)|java\\.time\\.(Clock|Instant)")
+            .orShould()
+            .callMethod(System.class, "nanoTime")
+            .orShould()
+            .callMethod(System.class, "currentTimeMillis");
+
+    /** Every class of the package belongs to the machine unless it is named here as a part of the shell. */
+    @ArchTest
+    static final ArchRule the_machine_of_a_member_is_deterministic = noClasses()
+            .that()
+            .haveNameMatching("dev\\.earshot\\.runtime\\.(node\\.(?!(" + SHELL + ")(\\$|$)).*|wire\\.(?!(" + SOCKETS
+                    + ")(\\$|$)).*)")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "java.net..", "java.nio.file..", "java.nio.channels..", "dev.earshot.runtime.(akka|tls|metrics)..")
+            .orShould()
+            .dependOnClassesThat()
+            .haveNameMatching("java\\.lang\\.Thread|java\\.security\\.SecureRandom|java\\.time\\.(Clock|Instant)"
+                    + "|java\\.util\\.(Random|SplittableRandom|IdentityHashMap|concurrent\\.(?!TimeUnit|atomic).*)"
+                    + "|dev\\.earshot\\.runtime\\.(node\\.(" + SHELL + ")|wire\\.(" + SOCKETS + ")|journal\\.FileDisk)")
             .orShould()
             .callMethod(System.class, "nanoTime")
             .orShould()

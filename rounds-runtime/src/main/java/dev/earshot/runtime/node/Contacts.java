@@ -1,13 +1,14 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.wire.Admission;
-import dev.earshot.runtime.wire.Connection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Records when a member last heard from each other one. Only people read this; no round depends on it. */
 final class Contacts {
+    private static final long SILENT_MILLIS = 5_000;
+
     private final int self;
     private final Admission admission;
     private final Notices notices;
@@ -40,7 +41,7 @@ final class Contacts {
         for (int q = 0; q < lastHeard.length; q++) {
             long millis = silentMillis(q, now);
             if (q != self) {
-                (millis < 0 || millis > Connection.SILENCE.toMillis() ? silent : heard).add("p" + q);
+                (millis < 0 || millis > SILENT_MILLIS ? silent : heard).add("p" + q);
             }
         }
         if (silent.equals(saidSilent)) {

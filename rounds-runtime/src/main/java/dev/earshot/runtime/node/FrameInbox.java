@@ -4,57 +4,27 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.wire.Admission;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Wire;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
 
-/** Takes the frames of other members. It bounds them, checks their senders, and passes their parts on. */
+/** Takes the frames of other members. It checks their senders, and passes their parts on. */
 final class FrameInbox {
-    /** The most bytes of frames that may wait for a turn. */
-    private static final int INTAKE = 8 << 20;
-
-    private static final int FRAME_OVERHEAD = 64;
-
     private final int self;
     private final Wire wire;
     private final Admission admission;
     private final Contacts contacts;
     private final Groups<?> groups;
-    private final MemberThread thread;
     private final Notices notices;
-    private final Semaphore intake = new Semaphore(INTAKE);
-    private final AtomicLong overflow = new AtomicLong();
+    private long unlinked;
 
-    FrameInbox(
-            int self,
-            Wire wire,
-            Admission admission,
-            Contacts contacts,
-            Groups<?> groups,
-            MemberThread thread,
-            Notices notices) {
+    FrameInbox(int self, Wire wire, Admission admission, Contacts contacts, Groups<?> groups, Notices notices) {
         this.self = self;
         this.wire = wire;
         this.admission = admission;
         this.contacts = contacts;
         this.groups = groups;
-        this.thread = thread;
         this.notices = notices;
     }
 
-    /** Queues the frame, or drops it if too many wait. Any thread may call this. */
-    void arrived(byte[] frame) {
-        int room = frame.length + FRAME_OVERHEAD;
-        if (intake.tryAcquire(room)) {
-            thread.execute(() -> {
-                intake.release(room);
-                read(frame);
-            });
-        } else {
-            overflow.incrementAndGet();
-        }
-    }
-
-    private void read(byte[] bytes) {
+    void read(byte[] bytes, long now) {
         Frame frame;
         try {
             frame = wire.read(bytes, admission::proves);
@@ -63,13 +33,13 @@ final class FrameInbox {
             return;
         }
         if (admission.proves(frame.from(), frame.token())) {
-            contacts.heard(frame.from(), thread.now());
+            contacts.heard(frame.from(), now);
         }
         for (Frame.Part part : frame.parts()) {
             if (part instanceof Frame.Hello hello) {
-                hello(frame, hello);
+                hello(frame, hello, now);
             } else if (!admission.isLinked(frame.from())) {
-                overflow.incrementAndGet();
+                unlinked++;
             } else if (part instanceof Frame.Messages messages) {
                 groups.receive(frame.from(), messages);
             } else if (part instanceof Frame.Input input && input.process() == self) {
@@ -78,7 +48,7 @@ final class FrameInbox {
         }
     }
 
-    private void hello(Frame frame, Frame.Hello hello) {
+    private void hello(Frame frame, Frame.Hello hello, long now) {
         admission.hello(frame.from(), frame.token(), hello, groups.highest());
         if (admission.isAdmitted() && !groups.isAdmitted()) {
             notices.say(
@@ -88,10 +58,10 @@ final class FrameInbox {
                                     + ", in which it may have voted");
             groups.admit(admission.floor());
         }
-        contacts.report(thread.now());
+        contacts.report(now);
     }
 
     long dropped() {
-        return overflow.get();
+        return unlinked;
     }
 }

@@ -13,16 +13,16 @@ final class FrameOutbox {
     private final int self;
     private final Wire wire;
     private final Admission admission;
-    private final Carrier carrier;
+    private final Ports ports;
     private final Notices notices;
     private final ByteWriter[] frames;
     private long dropped;
 
-    FrameOutbox(int n, int self, Wire wire, Admission admission, Carrier carrier, Notices notices) {
+    FrameOutbox(int n, int self, Wire wire, Admission admission, Ports ports, Notices notices) {
         this.self = self;
         this.wire = wire;
         this.admission = admission;
-        this.carrier = carrier;
+        this.ports = ports;
         this.notices = notices;
         this.frames = Stream.generate(ByteWriter::new).limit(n).toArray(ByteWriter[]::new);
     }
@@ -50,7 +50,7 @@ final class FrameOutbox {
         }
         out.cut(before);
         if (before > 0) {
-            carrier.send(to, out.take());
+            ports.send(to, out.take());
             add(to, part);
         } else if (part instanceof Frame.Messages messages && messages.batch().size() > 1) {
             Batch second = messages.batch().split();
@@ -68,11 +68,11 @@ final class FrameOutbox {
             ByteWriter out = new ByteWriter();
             Wire.writeHeader(self, hello.token(), out);
             wire.write(hello.parts().get(0), out);
-            carrier.send(to, out.take());
+            ports.send(to, out.take());
         });
         for (int to = 0; to < frames.length; to++) {
             if (frames[to].size() > 0) {
-                carrier.send(to, frames[to].take());
+                ports.send(to, frames[to].take());
             }
         }
     }

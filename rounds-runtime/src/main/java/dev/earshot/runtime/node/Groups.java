@@ -1,6 +1,5 @@
 package dev.earshot.runtime.node;
 
-import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
@@ -15,7 +14,6 @@ import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -51,7 +49,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
     /** Each group gets at least this share of a bound. */
     private static final int FEWEST = 64;
 
-    private final GroupConfig config;
+    private final int count;
+    private final NodeSettings settings;
     private final ProcessContext<P> context;
     private final IntFunction<Journal<P>> journals;
     private final FrameOutbox outbox;
@@ -71,33 +70,44 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private long highest;
     private long now;
     private int live;
-    private long lastCleared = System.nanoTime();
+    private long lastCleared;
     /** The lowest undecided instance; null until it is computed. */
     private Name lowest;
 
     /** @param told gets the outcome of each instance and its duration in nanoseconds */
     Groups(
-            GroupConfig config,
+            Blueprint<P> blueprint,
+            NodeSettings settings,
             ProcessContext<P> context,
             IntFunction<Journal<P>> journals,
             FrameOutbox outbox,
             Probe<P> probe,
-            LongFunction<?> joining,
+            long seed,
+            long now,
             ObjLongConsumer<Reply> told) {
-        this.config = config;
+        this.count = blueprint.groups;
+        this.settings = settings;
         this.context = context;
         this.journals = journals;
         this.outbox = outbox;
         this.probe = probe;
-        this.joining = joining;
+        LongFunction<?> inputs = settings.joining();
+        this.joining = inputs == null
+                ? null
+                : instance -> blueprint
+                        .wire
+                        .input(settings.self(), 0, instance, inputs.apply(instance))
+                        .value();
         this.told = told;
-        this.seed = probe == null ? new SecureRandom().nextLong() : probe.seed();
+        this.seed = seed;
+        this.now = now;
+        this.lastCleared = now;
         this.faults = (probe == null ? Faults.seeded(0) : probe.faults()).from(context.self(), context.n());
     }
 
     /** One group's share of a common bound, as a power of two. */
-    static int share(GroupConfig config, int bound) {
-        return Integer.highestOneBit(2 * Math.max(FEWEST, bound / config.groups()) - 1);
+    static int share(int groups, int bound) {
+        return Integer.highestOneBit(2 * Math.max(FEWEST, bound / groups) - 1);
     }
 
     void at(long time) {
@@ -115,8 +125,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
                     faults,
                     (to, batch) -> outbox.add(to, new Frame.Messages(group, batch)),
                     new MemberSettings<>(
-                            share(config, 2 * config.mostInstances()),
-                            share(config, config.results()),
+                            share(count, 2 * settings.mostInstances()),
+                            share(count, settings.results()),
                             NOTICE,
                             seed + group,
                             journals.apply(group),
@@ -182,7 +192,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
      * then meet in the lowest.
      */
     private boolean hasRoom(Name name) {
-        if (undecided.size() < config.mostInstances()) {
+        if (undecided.size() < settings.mostInstances()) {
             return true;
         }
         if (!isAdmitted()) {
@@ -198,7 +208,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
             }
         }
         lowest = lowest == null ? Collections.min(undecided.keySet(), IN_ORDER) : lowest;
-        return undecided.size() < 2 * config.mostInstances() && IN_ORDER.compare(name, lowest) < 0;
+        return undecided.size() < 2 * settings.mostInstances() && IN_ORDER.compare(name, lowest) < 0;
     }
 
     private Undecided open(Name name, Object input) {
@@ -232,7 +242,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
 
     void pause(long nanos) {
         if (isAdmitted()) {
-            IntStream.range(0, config.groups()).forEach(group -> machine(group).pause(nanos, now));
+            IntStream.range(0, count).forEach(group -> machine(group).pause(nanos, now));
         }
     }
 

@@ -17,10 +17,10 @@ import java.util.function.Supplier;
 final class MemberThread {
     /** The work around the tasks. A turn runs all tasks that are waiting. */
     interface Turns {
-        void begin(long now);
+        void begin();
 
         /** Returns the latest time for the next turn. */
-        long finish(long now);
+        long finish();
 
         /** The last turn is over. The failure is null if the member was closed. */
         void release(Throwable failure);
@@ -32,7 +32,6 @@ final class MemberThread {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private volatile Thread thread;
     private volatile boolean stopping;
-    private long now = System.nanoTime();
 
     MemberThread(int self) {
         this.self = self;
@@ -46,7 +45,7 @@ final class MemberThread {
     private void run(Turns turns) {
         Throwable failure = null;
         try {
-            for (long next = now; !stopping; ) {
+            for (long next = System.nanoTime(); !stopping; ) {
                 next = turn(turns, next);
             }
         } catch (Throwable thrown) {
@@ -74,20 +73,14 @@ final class MemberThread {
     /** Gives the time of the next turn. */
     private long turn(Turns turns, long due) throws InterruptedException {
         Runnable first = tasks.poll(due - System.nanoTime(), TimeUnit.NANOSECONDS);
-        now = System.nanoTime();
-        turns.begin(now);
+        turns.begin();
         if (first != null) {
             first.run();
         }
         for (int left = tasks.size(); left > 0; left--) {
             tasks.remove().run();
         }
-        return turns.finish(now);
-    }
-
-    /** The time at which the current turn began. Only this thread may ask. */
-    long now() {
-        return now;
+        return turns.finish();
     }
 
     boolean isStopping() {

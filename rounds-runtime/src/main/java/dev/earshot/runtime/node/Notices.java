@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** Sends a member's notices to its operator. It is thread-safe. */
 final class Notices {
@@ -15,11 +16,14 @@ final class Notices {
     private final Consumer<String> reader;
     private final Set<String> recent = new HashSet<>();
     private final AtomicLong refused = new AtomicLong();
-    private long since = System.nanoTime();
+    private final LongSupplier clock;
+    private long since;
 
-    Notices(int self, Consumer<String> reader) {
+    Notices(int self, Consumer<String> reader, LongSupplier clock) {
         this.self = self;
         this.reader = reader;
+        this.clock = clock;
+        this.since = clock.getAsLong();
     }
 
     /** Tells a sentence whose subject is the process. */
@@ -29,8 +33,8 @@ final class Notices {
 
     /** Says a sentence that strangers can cause or word. It limits the rate and cuts the text to one short line. */
     synchronized void complain(String what) {
-        if (System.nanoTime() - since > TimeUnit.MINUTES.toNanos(1)) {
-            since = System.nanoTime();
+        if (clock.getAsLong() - since > TimeUnit.MINUTES.toNanos(1)) {
+            since = clock.getAsLong();
             recent.clear();
         }
         String line = what.substring(0, Math.min(LONGEST, what.length()));

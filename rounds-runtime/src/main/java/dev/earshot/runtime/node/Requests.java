@@ -23,8 +23,7 @@ final class Requests {
     private final int self;
     private final int mostInstances;
     private final Wire wire;
-    private final Groups<?> groups;
-    private final FrameOutbox outbox;
+    private final NodeMachine<?> machine;
     private final MemberThread thread;
     private final Notices notices;
     private final Supplier<MemberStatus> status;
@@ -35,16 +34,14 @@ final class Requests {
             int self,
             int mostInstances,
             Wire wire,
-            Groups<?> groups,
-            FrameOutbox outbox,
+            NodeMachine<?> machine,
             MemberThread thread,
             Notices notices,
             Supplier<MemberStatus> status) {
         this.self = self;
         this.mostInstances = mostInstances;
         this.wire = wire;
-        this.groups = groups;
-        this.outbox = outbox;
+        this.machine = machine;
         this.thread = thread;
         this.notices = notices;
         this.status = status;
@@ -63,7 +60,7 @@ final class Requests {
                             if (asked.get()) {
                                 client.send(out -> Wire.write(status.get(), out));
                             }
-                            inputs.forEach(input -> input(input, asker));
+                            inputs.forEach(input -> machine.request(input, asker));
                             return null;
                         })
                         .join();
@@ -71,16 +68,7 @@ final class Requests {
         } catch (MalformedException e) {
             notices.refuse("a client: " + e.getMessage());
         } finally {
-            thread.execute(() -> groups.forget(asker));
-        }
-    }
-
-    /** Proposes an input here, or forwards it to its process. */
-    private void input(Frame.Input input, Consumer<Reply> asker) {
-        if (input.process() == self) {
-            groups.propose(input.group(), input.instance(), input.value(), asker);
-        } else {
-            outbox.add(input.process(), input);
+            thread.execute(() -> machine.forget(asker));
         }
     }
 
@@ -89,7 +77,7 @@ final class Requests {
         if (!thread.isStopping() && !proposals.tryAcquire()) {
             return CompletableFuture.failedFuture(busy());
         }
-        return thread.later(future -> input(input, reply -> {
+        return thread.later(future -> machine.request(input, reply -> {
             proposals.release();
             switch (reply.kind()) {
                 case OUTPUT, LEARNED -> future.complete(reply.value());

@@ -3,55 +3,32 @@ package dev.earshot.runtime.node;
 import dev.earshot.runtime.akka.cluster.MemberLog;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.ProcessContext;
-import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.metrics.Meters;
-import dev.earshot.runtime.wire.Admission;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/** Shows the operator how a member is doing: its status, its metrics, and long waits. No round depends on it. */
+/** Shows the operator how a member is doing: its status and its metrics. No round depends on it. */
 final class Telemetry {
-    private static final long LONG_WAIT = TimeUnit.SECONDS.toNanos(5);
-
+    private final NodeMachine<?> machine;
     private final ProcessContext<?> context;
-    private final Admission admission;
-    private final Contacts contacts;
-    private final Groups<?> groups;
-    private final Optional<? extends JournalFile<?>> journal;
     private final Carrier carrier;
-    private final Notices notices;
     private final LongSupplier refused;
     private final LongSupplier dropped;
     private LongConsumer syncTimes = nanos -> {};
     private LongConsumer decisionTimes = nanos -> {};
-    private long saidWaiting = System.nanoTime();
 
-    Telemetry(
-            ProcessContext<?> context,
-            Admission admission,
-            Contacts contacts,
-            Groups<?> groups,
-            Optional<? extends JournalFile<?>> journal,
-            Carrier carrier,
-            Notices notices,
-            LongSupplier refused,
-            LongSupplier dropped) {
-        this.context = context;
-        this.admission = admission;
-        this.contacts = contacts;
-        this.groups = groups;
-        this.journal = journal;
+    /** @param strangers counts the refusals that the machine does not see */
+    Telemetry(NodeMachine<?> machine, Carrier carrier, LongSupplier strangers) {
+        this.machine = machine;
+        this.context = machine.context();
         this.carrier = carrier;
-        this.notices = notices;
-        this.refused = refused;
-        this.dropped = dropped;
+        this.refused = () -> machine.refused() + strangers.getAsLong();
+        this.dropped = () -> machine.dropped() + carrier.dropped();
     }
 
     void measure(Meters meters) {
@@ -77,9 +54,11 @@ final class Telemetry {
                 () -> context.counts().late());
         meters.counter("dropped", "frames that found no room or no connection", dropped::getAsLong);
         meters.counter("refused", "wrong certificates, and forged or malformed frames", refused::getAsLong);
-        meters.gauge("instances.undecided", "instances without a result", groups::undecided);
-        meters.gauge("instances.live", "instances that take up memory", groups::live);
-        journal.ifPresent(file -> meters.gauge("journal.bytes", "what a recovery would read", file::size));
+        meters.gauge("instances.undecided", "instances without a result", machine::undecided);
+        meters.gauge("instances.live", "instances that take up memory", machine::live);
+        if (machine.journalBytes() >= 0) {
+            meters.gauge("journal.bytes", "what a recovery would read", machine::journalBytes);
+        }
         syncTimes = meters.timer("journal.sync", "to write and sync the journal");
         decisionTimes = meters.timer("decision", "from an input to its durable result");
     }
@@ -88,43 +67,28 @@ final class Telemetry {
         syncTimes.accept(nanos);
     }
 
-    void report(long now) {
-        contacts.report(now);
-        groups.oldest()
-                .filter(it -> it.nanos() > LONG_WAIT && now - saidWaiting > Math.max(LONG_WAIT, it.nanos() / 2))
-                .ifPresent(it -> {
-                    saidWaiting = now;
-                    notices.say("has waited " + TimeUnit.NANOSECONDS.toSeconds(it.nanos()) + " s for instance "
-                            + it.instance() + ", the oldest of " + groups.undecided() + ": in round " + (it.round() + 1)
-                            + " it has heard of " + it.heard()
-                            + "; the others are down, cut off, or have no input for it");
-                });
-    }
-
     void told(Reply reply, long nanos) {
         if (reply.isResult()) {
             decisionTimes.accept(nanos);
-
-        } else if (reply.kind() == Reply.Kind.FAILED) {
-            notices.complain("gives up instance " + reply.instance() + ": " + reply.value());
         }
         MemberLog.debug(() -> context.self() + " group=" + reply.group() + " instance=" + reply.instance() + " round="
                 + (reply.kind() == Reply.Kind.OUTPUT ? reply.number() + 1 : "-") + " " + reply.kind());
     }
 
-    MemberStatus status(long now) {
+    MemberStatus status() {
+        MemberStatus own = machine.status();
         return new MemberStatus(
-                admission.isAdmitted(),
-                admission.floor(),
-                groups.highest(),
-                groups.undecided(),
-                groups.live(),
-                groups.oldest().map(Groups.Waiting::round).orElse(-1),
-                journal.map(JournalFile::size).orElse(-1),
+                own.admitted(),
+                own.floor(),
+                own.highest(),
+                own.undecided(),
+                own.live(),
+                own.round(),
+                own.journalBytes(),
                 refused.getAsLong(),
                 dropped.getAsLong(),
                 IntStream.range(0, context.n())
-                        .mapToObj(q -> new MemberStatus.Peer(contacts.silentMillis(q, now), carrier.hint(q)))
+                        .mapToObj(q -> new MemberStatus.Peer(own.peers().get(q).silentMillis(), carrier.hint(q)))
                         .toList());
     }
 }

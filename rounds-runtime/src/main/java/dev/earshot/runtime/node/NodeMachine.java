@@ -1,0 +1,267 @@
+package dev.earshot.runtime.node;
+
+import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.journal.JournalFile;
+import dev.earshot.runtime.member.Journal;
+import dev.earshot.runtime.wire.Admission;
+import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.runtime.wire.Reply;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A whole member as a deterministic machine: admission, frames, groups, back-pressure, journal and heartbeats. Clock,
+ * randomness, disk and carrier are ports, so a deployment and a simulation drive the same code.
+ *
+ * <p>A turn is {@link #begin}, any number of requests, and {@link #finish}. There the waiting frames are read, timers
+ * run out, the journal syncs once, and only then results and messages leave. An exception from any step stops the
+ * member: its driver must drop the machine. Only {@link #arrived} is thread-safe.
+ *
+ * @param <P> the process
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class NodeMachine<P extends RoundProcess<?, ?>> {
+    private static final long HEARTBEAT = 1_000_000_000;
+
+    private final int self;
+    private final Ports ports;
+    private final ProcessContext<P> context;
+    private final Notices notices;
+    private final Optional<JournalFile<P>> journal;
+    private final Admission admission;
+    private final Contacts contacts;
+    private final Intake intake;
+    private final FrameInbox inbox;
+    private final FrameOutbox outbox;
+    private final Groups<P> groups;
+    private final LongWaits waits;
+    private final boolean isNew;
+    private long now;
+    private long nextHeartbeat;
+
+    /**
+     * Reads the journal. Nothing is written or sent before {@link #start}.
+     *
+     * @param disk holds the journal; null if nothing is to survive a crash
+     * @param random draws tokens, incarnations and coins; unpredictable in a deployment
+     * @param probe injects faults and observes rounds in an experiment; otherwise null
+     * @throws RefusedException if the journal does not fit
+     */
+    public NodeMachine(
+            Blueprint<P> blueprint,
+            NodeSettings settings,
+            @Nullable Disk disk,
+            RandomGenerator random,
+            Ports ports,
+            @Nullable Probe<P> probe) {
+        int n = blueprint.n;
+        this.self = settings.self();
+        this.ports = ports;
+        this.now = ports.now();
+        this.nextHeartbeat = now;
+        this.notices = new Notices(self, ports::notice, ports::now);
+        this.context = ProcessContext.of(blueprint.protocol, n, Pid.of(self), settings.policy());
+        this.journal = Optional.ofNullable(disk)
+                .map(it -> new JournalFile<>(
+                        it,
+                        blueprint.wire.owner(self),
+                        context,
+                        blueprint.values,
+                        Groups.share(blueprint.groups, settings.results())));
+        byte[] note = journal.map(JournalFile::note).orElse(new byte[0]);
+        this.isNew = note.length == 0;
+        if (!isNew && settings.first()) {
+            throw new RefusedException(
+                    "p" + self + " has run before: its journal is " + disk + "; start it without --first-start");
+        }
+        this.admission =
+                new Admission(n, self, blueprint.wire.identity(), note, settings.first(), random, notices::complain);
+        this.contacts = new Contacts(n, self, admission, notices);
+        this.outbox = new FrameOutbox(n, self, blueprint.wire, admission, ports, notices);
+        this.groups = new Groups<>(
+                blueprint,
+                settings,
+                context,
+                group -> journal.map(it -> it.of(group)).orElseGet(Journal::none),
+                outbox,
+                probe,
+                probe == null ? random.nextLong() : probe.seed(),
+                now,
+                this::outcome);
+        this.intake = new Intake(settings.intakeBytes());
+        this.inbox = new FrameInbox(self, blueprint.wire, admission, contacts, groups, notices);
+        this.waits = new LongWaits(groups, notices, now);
+    }
+
+    /** Whether it has no journal of an earlier start. */
+    public boolean isNew() {
+        return isNew;
+    }
+
+    /** Resumes the instances of the journal. Call this once, and then run a turn. */
+    public void start() {
+        begin();
+        if (admission.isAdmitted()) {
+            groups.admit(admission.floor());
+            journal.ifPresent(this::recover);
+        }
+    }
+
+    private void recover(JournalFile<P> file) {
+        sync(true);
+        file.groups().forEach(group -> groups.recover(group, file.recovered(group)));
+        if (groups.highest() > 0) {
+            notices.say("has read its journal: instances up to " + groups.highest() + ", "
+                    + file.groups().stream()
+                            .flatMap(group -> file.recovered(group).live().values().stream())
+                            .filter(it -> it.result() == null)
+                            .count()
+                    + " of them undecided");
+        }
+    }
+
+    /**
+     * Queues a frame for the next turn, or drops it if too many wait. Any thread may call this.
+     *
+     * @return whether the driver must schedule a turn; otherwise one is due already, or the frame was dropped
+     */
+    public boolean arrived(byte[] frame) {
+        return intake.offer(frame);
+    }
+
+    /** Begins a turn at the time of the clock. */
+    public void begin() {
+        at(ports.now());
+    }
+
+    private void at(long time) {
+        now = time;
+        groups.at(time);
+    }
+
+    /**
+     * Proposes an input here, or forwards it to its process.
+     *
+     * @param input as {@link dev.earshot.runtime.wire.Wire} has checked it
+     * @param asker gets one reply, at once or in a later turn, unless the input is forwarded
+     */
+    public void request(Frame.Input input, Consumer<Reply> asker) {
+        if (input.process() == self) {
+            groups.propose(input.group(), input.instance(), input.value(), asker);
+        } else {
+            outbox.add(input.process(), input);
+        }
+    }
+
+    /** The asker is gone, and gets no more replies. */
+    public void forget(Consumer<Reply> asker) {
+        groups.forget(asker);
+    }
+
+    /**
+     * Ends the turn.
+     *
+     * @return the latest time for the next turn
+     * @throws RefusedException if the member must stop, as on a full disk
+     */
+    public long finish() {
+        for (byte[] frame : intake.drain()) {
+            inbox.read(frame, now);
+        }
+        sync(groups.tick());
+        long next = groups.flush();
+        boolean heartbeat = now >= nextHeartbeat;
+        outbox.flush(heartbeat);
+        if (heartbeat) {
+            nextHeartbeat = now + HEARTBEAT;
+            contacts.report(now);
+            waits.report(now);
+        }
+        return Math.min(next, nextHeartbeat);
+    }
+
+    private void sync(boolean somethingLeaves) {
+        Optional<byte[]> note = admission.toKeep();
+        if (journal.isEmpty() || (!somethingLeaves && note.isEmpty())) {
+            return;
+        }
+        note.ifPresent(journal.get()::note);
+        long before = ports.now();
+        if (journal.get().keep()) {
+            at(ports.now());
+            ports.synced(now - before);
+        }
+    }
+
+    private void outcome(Reply reply, long nanos) {
+        if (reply.kind() == Reply.Kind.FAILED) {
+            notices.complain("gives up instance " + reply.instance() + ": " + reply.value());
+        }
+        ports.outcome(reply, nanos);
+    }
+
+    /** Its status, without what only the carrier knows. */
+    public MemberStatus status() {
+        return new MemberStatus(
+                admission.isAdmitted(),
+                admission.floor(),
+                groups.highest(),
+                groups.undecided(),
+                groups.live(),
+                groups.oldest().map(Groups.Waiting::round).orElse(-1),
+                journalBytes(),
+                refused(),
+                dropped(),
+                IntStream.range(0, context.n())
+                        .mapToObj(q -> new MemberStatus.Peer(contacts.silentMillis(q, now), "-"))
+                        .toList());
+    }
+
+    /** The durable results that it remembers. */
+    public List<Decision<Object>> results() {
+        return groups.results();
+    }
+
+    void pause(long nanos) {
+        groups.pause(nanos);
+    }
+
+    // metrics read the following from other threads, and may see stale values
+
+    ProcessContext<P> context() {
+        return context;
+    }
+
+    int undecided() {
+        return groups.undecided();
+    }
+
+    int live() {
+        return groups.live();
+    }
+
+    long journalBytes() {
+        return journal.map(JournalFile::size).orElse(-1);
+    }
+
+    long refused() {
+        return notices.refused();
+    }
+
+    long dropped() {
+        return intake.dropped() + inbox.dropped() + outbox.dropped();
+    }
+}

@@ -1,0 +1,34 @@
+package dev.earshot.runtime.node;
+
+import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.specs.api.Internal;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of one start of a member.
+ *
+ * @param self the index of the process
+ * @param first whether the operator vouches that the process has never run
+ * @param mostInstances it takes no proposal while this many instances are undecided
+ * @param results it remembers the results of this many ended instances
+ * @param intakeBytes it drops a frame if more than this many bytes would wait for a turn
+ * @param fileBytes the size up to which a file of the journal grows before a checkpoint
+ * @param joining gives its input for an instance that others began; null if it waits for a proposal
+ * @hidden
+ */
+@Internal
+@NullMarked
+public record NodeSettings(
+        int self,
+        boolean first,
+        RoundPolicy policy,
+        int mostInstances,
+        int results,
+        int intakeBytes,
+        int fileBytes,
+        @Nullable LongFunction<?> joining) {
+    /** The intake of a deployed member, in bytes. */
+    public static final int INTAKE = 8 << 20;
+}
