@@ -2,6 +2,12 @@ package dev.earshot.specs;
 
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +26,32 @@ import java.util.Optional;
  * @param <O> its output, produced once
  */
 public abstract class RoundProcess<I, O> {
+    /**
+     * Says which versions of a deployed algorithm may share a group and its journals. A class without it has revision
+     * 0; a subclass inherits it unless it has its own. Proofs and simulations ignore it.
+     *
+     * <p>Two versions of one revision must behave alike in a few fixed runs. Two revisions work together only if the
+     * later one {@linkplain #compatibleFrom says so}. State, messages, inputs and results must have the same layout in
+     * any case.
+     */
+    @Documented
+    @Inherited
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.TYPE)
+    public @interface Revision {
+        /** The default of {@link #compatibleFrom}: no earlier revision is compatible. */
+        int NONE = -1;
+
+        /** The number of this revision, from 0. */
+        int value();
+
+        /**
+         * The earliest revision whose members and journals this one accepts, although they behave differently; it
+         * accepts all between too. Earshot does not check that such a mixed group is safe.
+         */
+        int compatibleFrom() default NONE;
+    }
+
     int n;
     Pid id;
     int round;

@@ -1,0 +1,120 @@
+package dev.earshot.runtime.identity;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
+
+/** Puts into words why two identities do not fit. An entry that only one of them has is not compared. */
+final class Differences {
+    private static final int LONGEST = 200;
+    private static final String SAME_FILE = "; all members and clients need the group file that the group began with";
+    private static final String SAME_LAYOUT =
+            "; use the same types in the same order, or start the changed algorithm as a new group";
+
+    private final Identity here;
+    private final Identity there;
+
+    private Differences(Identity here, Identity there) {
+        this.here = here;
+        this.there = there;
+    }
+
+    /** The most basic difference, with what to do about it. */
+    static Optional<String> first(Identity here, Identity there) {
+        Differences all = new Differences(here, there);
+        return all.names().or(all::revisions).or(all::shapes).or(all::behaviour);
+    }
+
+    private Optional<String> names() {
+        return name(Keys.GROUP, "the group's name is")
+                .or(() -> name(Keys.N, "n is"))
+                .or(() -> name(Keys.GROUPS, "the number of groups is"))
+                .or(() -> name(Keys.ALGORITHM, "the algorithm is"))
+                .or(() -> name(Keys.VALUES, "the value type is"))
+                .or(() -> name(Keys.PARAMETERS, "the parameters are"));
+    }
+
+    private Optional<String> name(String key, String subject) {
+        return differs(key)
+                ? Optional.of(contrast(subject, here.get(key), there.get(key)) + SAME_FILE)
+                : Optional.empty();
+    }
+
+    private Optional<String> revisions() {
+        if (here.admits(there)) {
+            return Optional.empty();
+        }
+        int earlier = Math.min(here.revision(), there.revision());
+        return Optional.of(contrast("the algorithm's revision is", here.get(Keys.REVISION), there.get(Keys.REVISION))
+                + ", and the later one is not declared compatible from " + earlier
+                + "; use one revision, or start the later one as a new group");
+    }
+
+    private Optional<String> shapes() {
+        return shape(Keys.STATE, place -> "field " + place + " of the state is")
+                .or(() -> shape(Keys.MESSAGES, place -> "the message of round " + place + " is"))
+                .or(() -> shape(Keys.INPUT, place -> "an input is"))
+                .or(() -> shape(Keys.RESULT, place -> "a result is"));
+    }
+
+    private Optional<String> shape(String key, IntFunction<String> subject) {
+        if (!differs(key) || (isRevised() && Shapes.differOnlyByRenaming(here.get(key), there.get(key)))) {
+            return Optional.empty();
+        }
+        List<String> ours = List.of(here.get(key).split(Shapes.SEPARATOR, -1));
+        List<String> theirs = List.of(there.get(key).split(Shapes.SEPARATOR, -1));
+        int i = 0;
+        while (i < ours.size() && i < theirs.size() && ours.get(i).equals(theirs.get(i))) {
+            i++;
+        }
+        String advice = Shapes.differOnlyByRenaming(here.get(key), there.get(key))
+                ? "; if only the name changed, declare " + compatibleRevision()
+                : SAME_LAYOUT;
+        return Optional.of(contrast(
+                        subject.apply(i + 1),
+                        i < ours.size() ? ours.get(i) : "",
+                        i < theirs.size() ? theirs.get(i) : "")
+                + advice);
+    }
+
+    private Optional<String> behaviour() {
+        if (isRevised() || !differs(Keys.BEHAVIOUR)) {
+            return Optional.empty();
+        }
+        return Optional.of("the algorithm behaves differently here and there; use the same algorithm or, if the two"
+                + " are safe in one group, declare " + compatibleRevision());
+    }
+
+    private String compatibleRevision() {
+        return "@Revision(value = " + (here.revision() + 1L) + ", compatibleFrom = " + here.revision()
+                + ") on the newer one";
+    }
+
+    private boolean isRevised() {
+        return here.revision() != there.revision();
+    }
+
+    private boolean differs(String key) {
+        return here.has(key) && there.has(key) && !here.get(key).equals(there.get(key));
+    }
+
+    /** Long texts are shown from shortly before their first difference. */
+    private static String contrast(String subject, String ours, String theirs) {
+        int common = 0;
+        while (common < ours.length() && common < theirs.length() && ours.charAt(common) == theirs.charAt(common)) {
+            common++;
+        }
+        int from = common < LONGEST ? 0 : common - LONGEST / 2;
+        return subject + " " + quoted(ours, from) + " here and " + quoted(theirs, from) + " there";
+    }
+
+    private static String quoted(String text, int from) {
+        return text.isEmpty() ? "absent" : "`" + (from == 0 ? "" : "...") + shown(text.substring(from)) + "`";
+    }
+
+    /** A text from a peer or a file, on one line of bounded length. */
+    static String shown(String text) {
+        String line = text.replaceAll("\\p{Cc}", "?");
+        return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "...";
+    }
+}

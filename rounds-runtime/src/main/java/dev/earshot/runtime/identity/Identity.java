@@ -1,0 +1,243 @@
+package dev.earshot.runtime.identity;
+
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.Codec;
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.codec.MessageCodec;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess.Revision;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.types.Scope;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the members, clients and journals of a group must share: names, parameters, the shapes of values, behaviour and
+ * the declared revision. No compiler or comment changes any of these. The hash of the class files goes along as a note.
+ * Immutable.
+ */
+public final class Identity {
+    /** The most bytes that a stored form may have. */
+    public static final int LARGEST = 1 << 16;
+
+    private static final Codec<String> TEXT = Codec.of(String.class);
+
+    private final Map<String, String> entries;
+    private final int revision;
+    private final int compatibleFrom;
+    private final byte[] bytes;
+
+    private Identity(Map<String, String> entries) {
+        this.entries = Collections.unmodifiableMap(entries);
+        this.revision = number(entries, Keys.REVISION);
+        this.compatibleFrom = number(entries, Keys.COMPATIBLE_FROM);
+        ByteWriter out = new ByteWriter();
+        out.writeNumber(entries.size());
+        entries.forEach((key, value) -> {
+            TEXT.write(key, out);
+            TEXT.write(value, out);
+        });
+        this.bytes = out.take();
+    }
+
+    /**
+     * The identity of this many groups of the same n members. It runs the algorithm, so make it once.
+     *
+     * @param values what the type parameter of the algorithm stands for
+     * @throws ProtocolException if inputs, messages or results cannot be written as bytes, or the revision is invalid
+     */
+    public static Identity of(String group, int n, int groups, Protocol<?> protocol, Class<?> values) {
+        // these refuse the types that have no shape
+        MessageCodec.of(protocol, values);
+        Codec.ofInputs(protocol, values);
+        Map<String, String> entries = OwnerText.entries(OwnerText.of(group, n, groups, protocol, values));
+        declareRevision(protocol.type(), entries);
+        Scope scope = Scope.of(protocol.type(), values);
+        entries.put(
+                Keys.STATE,
+                Shapes.joined(protocol.fields().fields().stream()
+                        .map(field -> field.getName() + ": " + Shapes.stored(scope.field(field)))
+                        .toList()));
+        entries.put(
+                Keys.MESSAGES,
+                Shapes.joined(protocol.rounds().stream()
+                        .map(round -> Shapes.sent(scope.message(round)))
+                        .toList()));
+        entries.put(Keys.INPUT, Shapes.joined(List.of(Shapes.sent(scope.input()))));
+        entries.put(Keys.RESULT, Shapes.joined(List.of(Shapes.stored(scope.output()))));
+        return new Identity(entries);
+    }
+
+    private static void declareRevision(Class<?> type, Map<String, String> entries) {
+        Revision declared = type.getAnnotation(Revision.class);
+        if (declared == null) {
+            return;
+        }
+        int from = declared.compatibleFrom() == Revision.NONE ? declared.value() : declared.compatibleFrom();
+        if (from < 0 || from > declared.value()) {
+            throw new ProtocolException(type.getName() + " has @Revision(value = " + declared.value()
+                    + ", compatibleFrom = " + from + "); revisions are counted from 0, and compatibleFrom names an"
+                    + " earlier one");
+        }
+        entries.put(Keys.REVISION, Integer.toString(declared.value()));
+        entries.put(Keys.COMPATIBLE_FROM, Integer.toString(from));
+    }
+
+    /**
+     * The little that is known of a member or journal that has only a {@linkplain #text text}: names and parameters, and
+     * that its revision is 0.
+     *
+     * @throws MalformedException if this is no such text
+     */
+    public static Identity ofText(String text) {
+        if (text.length() > LARGEST) {
+            throw tooLarge(text.length());
+        }
+        return new Identity(OwnerText.entries(text));
+    }
+
+    /**
+     * Reads what {@link #bytes} gave, in this or any other release. Unknown entries are kept, and not compared.
+     *
+     * @throws MalformedException if the bytes are no identity
+     */
+    public static Identity read(byte[] stored) {
+        if (stored.length > LARGEST) {
+            throw tooLarge(stored.length);
+        }
+        ByteReader in = new ByteReader(stored);
+        Map<String, String> entries = new LinkedHashMap<>();
+        for (int left = in.readLength(); left > 0; left--) {
+            entries.put(TEXT.read(in), TEXT.read(in));
+        }
+        for (String key : Keys.REQUIRED) {
+            if (!entries.containsKey(key)) {
+                throw new MalformedException("its identity has no entry '" + key + "'");
+            }
+        }
+        return new Identity(entries);
+    }
+
+    private static MalformedException tooLarge(int size) {
+        return new MalformedException("its identity has " + size + " bytes, and " + LARGEST + " are allowed");
+    }
+
+    private static int number(Map<String, String> entries, String key) {
+        String text = entries.getOrDefault(key, "");
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException e) {
+            throw new MalformedException(
+                    "its identity has the " + key + " '" + Differences.shown(text) + "', which is no number");
+        }
+    }
+
+    /** The stored form: the number of entries, then the key and the value of each as texts. */
+    public byte[] bytes() {
+        return bytes.clone();
+    }
+
+    /** The entries in their stored order, to show them. Those that were read may hold any characters. */
+    public Map<String, String> entries() {
+        return entries;
+    }
+
+    /** The text that members and clients of wire 1 expect, character for character. */
+    public String text() {
+        return get(Keys.TEXT);
+    }
+
+    /**
+     * This identity as the successor of the one in a journal. It takes over that one's {@linkplain #text text}, which the
+     * members that are not upgraded yet still expect, unless its revision excludes them.
+     *
+     * @throws IllegalArgumentException if the two have a {@linkplain #difference difference}
+     */
+    public Identity after(Identity stored) {
+        difference(stored).ifPresent(difference -> {
+            throw new IllegalArgumentException(difference);
+        });
+        if (compatibleFrom > 0 || text().equals(stored.text())) {
+            return this;
+        }
+        Map<String, String> inherited = new LinkedHashMap<>(entries);
+        inherited.put(Keys.TEXT, stored.text());
+        return new Identity(inherited);
+    }
+
+    /**
+     * Why the two must not work together, and what to do; empty if they may. The words call this one "here" and the
+     * other "there". The verdict is the same from both sides.
+     */
+    public Optional<String> difference(Identity other) {
+        return Differences.first(this, other);
+    }
+
+    /** What an operator may want to know of another identity that has no {@linkplain #difference difference}. */
+    public Optional<String> note(Identity other) {
+        if (revision != other.revision) {
+            return Optional.of("has revision " + other.revision + " of the algorithm, not " + revision
+                    + "; they are declared compatible");
+        }
+        if (get(Keys.CLASSES).equals(other.get(Keys.CLASSES))) {
+            return Optional.empty();
+        }
+        return Optional.of("has other class files (" + Differences.shown(other.get(Keys.CLASSES)) + ", not "
+                + get(Keys.CLASSES) + "); "
+                + (isComplete() && other.isComplete()
+                        ? "shapes and behaviour are the same"
+                        : "only names and parameters could be compared"));
+    }
+
+    /**
+     * Whether it has shapes and behaviour, which one {@linkplain #ofText of a text} lacks. If a journal without them
+     * cannot be decoded, the cause may be another shape, and not damage.
+     */
+    public boolean isComplete() {
+        return has(Keys.STATE);
+    }
+
+    int revision() {
+        return revision;
+    }
+
+    /** Whether the revisions are equal, or the later one is declared compatible with the earlier one. */
+    boolean admits(Identity other) {
+        return revision == other.revision
+                || (revision > other.revision ? compatibleFrom <= other.revision : other.compatibleFrom <= revision);
+    }
+
+    boolean has(String key) {
+        return entries.containsKey(key);
+    }
+
+    String get(String key) {
+        return entries.getOrDefault(key, "");
+    }
+
+    /** Whether the stored forms say the same; {@link #difference} says whether two identities fit. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Identity identity && entries.equals(identity.entries);
+    }
+
+    @Override
+    public int hashCode() {
+        return entries.hashCode();
+    }
+
+    /** Names and parameters, as in {@code 'votes' (n=3, LastVoting<String>, revision 2)}. */
+    @Override
+    public String toString() {
+        return Differences.shown("'" + get(Keys.GROUP) + "' (n=" + get(Keys.N)
+                + (get(Keys.GROUPS).equals("1") ? "" : ", groups=" + get(Keys.GROUPS)) + ", " + get(Keys.ALGORITHM)
+                + (get(Keys.VALUES).isEmpty() ? "" : "<" + get(Keys.VALUES) + ">")
+                + (get(Keys.PARAMETERS).isEmpty() ? "" : " {" + get(Keys.PARAMETERS) + "}")
+                + (revision == 0 ? "" : ", revision " + revision) + ")");
+    }
+}

@@ -1,0 +1,29 @@
+package dev.earshot.runtime.identity;
+
+import java.util.List;
+
+/** The keys of the entries of an identity. Journals store them, so none changes its spelling or meaning. */
+final class Keys {
+    static final String GROUP = "group";
+    static final String N = "n";
+    static final String GROUPS = "groups";
+    static final String ALGORITHM = "algorithm";
+    static final String VALUES = "values";
+    static final String PARAMETERS = "parameters";
+    static final String REVISION = "revision";
+    static final String COMPATIBLE_FROM = "compatible-from";
+    static final String CLASSES = "classes";
+    static final String TEXT = "text";
+    static final String STATE = "state";
+    static final String MESSAGES = "messages";
+    static final String INPUT = "input";
+    static final String RESULT = "result";
+    /** The hashes of the frozen runs. Another recipe gets another key, and is stored beside this one. */
+    static final String BEHAVIOUR = "behaviour-1";
+
+    /** Those that every identity has, even one that is only an owner text. */
+    static final List<String> REQUIRED =
+            List.of(GROUP, N, GROUPS, ALGORITHM, VALUES, PARAMETERS, REVISION, COMPATIBLE_FROM, CLASSES, TEXT);
+
+    private Keys() {}
+}
