@@ -2,7 +2,7 @@ package dev.earshot.runtime.akka;
 
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.core.Script;
-import dev.earshot.runtime.member.Hearing;
+import dev.earshot.runtime.member.FilteringTransport.Hearing;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;

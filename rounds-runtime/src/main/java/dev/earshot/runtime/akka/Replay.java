@@ -2,10 +2,8 @@ package dev.earshot.runtime.akka;
 
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
-import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.FilteringTransport;
 import dev.earshot.runtime.member.MemberMachine;
-import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.policy.CatchUp;
@@ -88,11 +86,11 @@ public record Replay(RunRecord record, Optional<String> difference) {
         List<MemberMachine<P>> members = new ArrayList<>();
         for (int p = 0; p < plan.n(); p++) {
             Pid pid = Pid.of(p);
-            members.add(new MemberMachine<>(
-                    ProcessContext.of(protocol, plan.n(), pid, policy, plan.script(p)),
-                    Faults.seeded(0).from(pid, plan.n()),
-                    new FilteringTransport(p, mailboxes.from(p), plan),
-                    MemberSettings.of(Integer.MAX_VALUE, 1, 0)));
+            members.add(MemberMachine.builder(
+                            ProcessContext.of(protocol, plan.n(), pid, policy, plan.script(p)),
+                            new FilteringTransport(p, mailboxes.from(p), plan))
+                    .limits(Integer.MAX_VALUE, 1)
+                    .build());
         }
         Actors actors = Actors.start(members, mailboxes, 1);
         try {

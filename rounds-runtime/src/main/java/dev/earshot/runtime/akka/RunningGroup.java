@@ -2,10 +2,7 @@ package dev.earshot.runtime.akka;
 
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
-import dev.earshot.runtime.member.Joining;
-import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
-import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.Recorder;
@@ -67,18 +64,15 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     }
 
     private MemberMachine<P> member(Pid p) {
-        return new MemberMachine<>(
-                ProcessContext.of(protocol, n, p, settings.policy),
-                faults.from(p, n),
-                settings.through.apply(mailboxes.from(p.index())),
-                new MemberSettings<>(
-                        settings.mostInstances,
-                        settings.archived,
-                        NOTICE,
-                        settings.seed,
-                        Journal.none(),
-                        Joining.whenTold(),
-                        false));
+        return MemberMachine.builder(
+                        ProcessContext.of(protocol, n, p, settings.policy),
+                        settings.through.apply(mailboxes.from(p.index())))
+                .limits(settings.mostInstances, settings.archived)
+                .seed(settings.seed)
+                .noticesAfter(NOTICE)
+                .faults(faults.from(p, n))
+                .overseen()
+                .build();
     }
 
     CompletionStage<Decisions<O>> propose(List<?> inputs, Duration within) {

@@ -90,7 +90,7 @@ public final class Batch {
     }
 
     /** Keeps only the round messages that the receiver hears. */
-    void sift(int from, int to, Hearing hearing) {
+    void sift(int from, int to, FilteringTransport.Hearing hearing) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
             if (kinds[i] < PRESENT && hearing.hears(to, rounds[i], from)) {

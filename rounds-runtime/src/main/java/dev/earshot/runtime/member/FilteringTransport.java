@@ -10,6 +10,13 @@ import java.util.Objects;
  */
 @Internal
 public final class FilteringTransport implements Transport {
+    /** Fixes in advance who hears whom. */
+    @FunctionalInterface
+    public interface Hearing {
+        /** Whether the process hears what another one sends to it in the round. */
+        boolean hears(int to, int round, int from);
+    }
+
     private final int from;
     private final Transport transport;
     private final Hearing hearing;

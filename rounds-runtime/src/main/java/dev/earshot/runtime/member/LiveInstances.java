@@ -3,6 +3,8 @@ package dev.earshot.runtime.member;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +17,8 @@ import java.util.function.LongFunction;
  */
 final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final ProcessContext<P> context;
-    private final MemberSettings<P> settings;
+    private final int mostLive;
+    private final long seed;
     private final Turn<P> turn;
     private final Deadlines<P> deadlines;
     private final Lingering<P> done;
@@ -24,22 +27,26 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final PastResults archive;
     private final LiveInstance.Table<P> live = new LiveInstance.Table<>();
     private UsedNumbers used = new UsedNumbers();
+    private PidSet suspected = PidSet.empty();
 
     LiveInstances(
             ProcessContext<P> context,
-            MemberSettings<P> settings,
+            int mostLive,
+            int archived,
+            long seed,
             Turn<P> turn,
             Deadlines<P> deadlines,
             Lingering<P> done,
             Outcomes<P> outcomes) {
         this.context = context;
-        this.settings = settings;
+        this.mostLive = mostLive;
+        this.seed = seed;
         this.turn = turn;
         this.deadlines = deadlines;
         this.done = done;
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
-        this.archive = new PastResults(settings.archived());
+        this.archive = new PastResults(archived);
     }
 
     /** Returns null if the instance is not live. */
@@ -57,12 +64,8 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
 
     /** Starts an instance. Returns false if the constructor of the process threw. */
     boolean begin(long number, Object input, Instance<P> instance) {
-        if (settings.alone()) {
-            used.add(number);
-        } else {
-            used.addUpTo(number);
-        }
-        while (live.size() >= settings.mostLive() && done.oldest() != null) {
+        used.add(number);
+        while (live.size() >= mostLive && done.oldest() != null) {
             stop(done.oldest());
         }
         LiveInstance<P> it;
@@ -93,7 +96,17 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     }
 
     private long coins(long number) {
-        return settings.seed() + number * 0x9e3779b97f4a7c15L;
+        return seed + number * 0x9e3779b97f4a7c15L;
+    }
+
+    void suspect(PidSet silent) {
+        suspected = silent;
+    }
+
+    void trust(int process) {
+        if (suspected.contains(process)) {
+            suspect(suspected.minus(PidSet.of(Pid.of(process))));
+        }
     }
 
     void neverStarted(Instance<P> instance, End reason) {

@@ -5,17 +5,18 @@ import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 
 /**
  * One process of a group with all its instances. Its driver gives it events with their times, wakes it at
- * {@link #nextTick}, and carries its batches. It is not thread-safe. This class decides when an event is handled;
- * {@code MessageRouter} and {@code LiveInstances} handle it.
+ * {@link #nextTick}, and carries its batches. It is not thread-safe. Its {@linkplain Builder ports} are all that
+ * differs between a deployment, a group in one JVM and a simulation.
  *
  * <p>Each instance number is used once. After a crash a process {@linkplain #recover recovers} from its journal, or it
  * {@linkplain #restart restarts} and takes part only in later instances.
@@ -27,10 +28,7 @@ import java.util.function.LongFunction;
  * @param <P> the processes
  */
 public final class MemberMachine<P extends RoundProcess<?, ?>> {
-    private record Start<P extends RoundProcess<?, ?>>(long at, long number, Object input, Instance<P> instance) {}
-
     private final ProcessContext<P> context;
-    private final Journal<? super P> journal;
     private final LiveInstances<P> live;
     private final MessageRouter<P> router;
     private final Turn<P> turn;
@@ -38,19 +36,147 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final Outcomes<P> outcomes;
 
     private final Deadlines<P> deadlines = new Deadlines<>();
-    private final InFlight delayed = new InFlight();
-    private final Deque<Start<P>> toStart = new ArrayDeque<>();
     private final Lingering<P> done = new Lingering<>();
-    /** The delay of each start, in nanoseconds. */
-    private final long skew;
-    /** The time to handle one message or timer, in nanoseconds. */
-    private final long computing;
+    private final Environment<P> environment;
 
     private boolean up = true;
-    /** The process handles nothing before this time. */
-    private long busyUntil = Long.MIN_VALUE;
-    /** Whether the process is busy with an event. That event takes effect at {@link #busyUntil}. */
-    private boolean computes;
+
+    /**
+     * The ports and limits of a machine. A machine has simulated faults only after {@link #faults}, {@link #syncTime}
+     * or {@link #overseen}.
+     *
+     * @param <P> the processes
+     */
+    public static final class Builder<P extends RoundProcess<?, ?>> {
+        private final ProcessContext<P> context;
+        private final Transport transport;
+        private int mostLive = Integer.MAX_VALUE;
+        private int archived = 1 << 12;
+        private long seed;
+        private Journal<? super P> journal = Journal.none();
+        private Joining<P> joining = Joining.whenTold();
+        /** From the time of a result to that of its notice. */
+        private LongUnaryOperator noticeDue = now -> now + 1_000_000;
+
+        private Faults.Sender faults;
+        private long syncNanos;
+        private boolean overseen;
+
+        private Builder(ProcessContext<P> context, Transport transport) {
+            this.context = context;
+            this.transport = transport;
+        }
+
+        /**
+         * Bounds the memory. By default there is no limit on live instances, and 4,096 results are archived.
+         *
+         * @param mostLive the number of live instances at which lingering ones leave, oldest first
+         * @param archived the number of past results that are retained for latecomers
+         */
+        public Builder<P> limits(int mostLive, int archived) {
+            this.mostLive = mostLive;
+            this.archived = archived;
+            return this;
+        }
+
+        /** The seed of all coin tosses; 0 by default. */
+        public Builder<P> seed(long coins) {
+            seed = coins;
+            return this;
+        }
+
+        /** Where the state is stored; nowhere by default. */
+        public Builder<P> journal(Journal<? super P> store) {
+            journal = Objects.requireNonNull(store, "journal");
+            return this;
+        }
+
+        /** Which instances the process joins when it hears of them; none by default. */
+        public Builder<P> joining(Joining<P> rule) {
+            joining = Objects.requireNonNull(rule, "joining");
+            return this;
+        }
+
+        /** The notice that the process is done follows each result after this time; a millisecond by default. */
+        public Builder<P> noticesAfter(long nanos) {
+            noticeDue = now -> now + nanos;
+            return this;
+        }
+
+        /** Notices are sent at multiples of this time, so that they share frames. */
+        public Builder<P> noticesEvery(long nanos) {
+            noticeDue = now -> now + nanos - Math.floorMod(now, nanos);
+            return this;
+        }
+
+        /** Injects these faults, and allows {@linkplain MemberMachine#pause pauses}. */
+        public Builder<P> faults(Faults.Sender injected) {
+            faults = Objects.requireNonNull(injected, "faults");
+            return this;
+        }
+
+        /**
+         * Simulates a disk. A {@linkplain MemberMachine#flush flush} with something to store takes this long, and a
+         * tick completes it. The process handles nothing meanwhile, and a crash loses what was to be stored.
+         */
+        public Builder<P> syncTime(long nanos) {
+            if (nanos < 0) {
+                throw new IllegalArgumentException("a sync of " + nanos + " ns; it takes 0 ns or more");
+            }
+            syncNanos = nanos;
+            return this;
+        }
+
+        /**
+         * For a driver that sees the whole group, starts instances in rising order and says when they are
+         * {@linkplain MemberMachine#over over}. Each start first {@linkplain MemberMachine#bar bars} the numbers below
+         * it. The network loses, uncounted, each message that says that its sender has left an instance.
+         */
+        public Builder<P> overseen() {
+            overseen = true;
+            return this;
+        }
+
+        /** A process without instances. */
+        public MemberMachine<P> build() {
+            return new MemberMachine<>(this);
+        }
+
+        private Environment<P> environment() {
+            if (faults == null && syncNanos == 0 && !overseen) {
+                return new Environment<>() {};
+            }
+            return new FaultInjector<>(
+                    faults == null ? Faults.seeded(0).from(context.self(), context.n()) : faults,
+                    context.protocol().rounds().size(),
+                    syncNanos,
+                    overseen);
+        }
+    }
+
+    /** Begins to build the machine of a process whose messages the transport carries. */
+    public static <P extends RoundProcess<?, ?>> Builder<P> builder(ProcessContext<P> context, Transport transport) {
+        return new Builder<>(context, transport);
+    }
+
+    private MemberMachine(Builder<P> ports) {
+        this.context = ports.context;
+        this.environment = ports.environment();
+        this.outbox = new MemberOutbox(context.n(), environment, ports.transport);
+        this.outcomes = new Outcomes<>(self());
+        this.turn = new Turn<>(context, environment, outbox, deadlines, done, outcomes, ports.journal, ports.noticeDue);
+        this.live = new LiveInstances<>(
+                context, ports.mostLive, ports.archived, ports.seed, turn, deadlines, done, outcomes);
+        Joining<P> joining = ports.joining;
+        this.router = new MessageRouter<>(
+                context,
+                ports.mostLive,
+                environment,
+                live,
+                turn,
+                outbox,
+                number -> joining.heardOf(this, number, turn.now()));
+    }
 
     /**
      * A process without instances.
@@ -60,39 +186,36 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
      */
     public MemberMachine(
             ProcessContext<P> context, Faults.Sender faults, Transport transport, MemberSettings<P> settings) {
-        this.context = context;
-        this.journal = settings.journal();
-        this.outbox = new MemberOutbox(context.n(), context.protocol().rounds().size(), faults, transport);
-        this.outcomes = new Outcomes<>(self());
-        this.turn = new Turn<>(context, faults.rate(), outbox, deadlines, done, outcomes, settings);
-        this.live = new LiveInstances<>(context, settings, turn, deadlines, done, outcomes);
-        this.router = new MessageRouter<>(
-                context,
-                settings,
-                faults,
-                live,
-                turn,
-                outbox,
-                number -> settings.joining().heardOf(this, number, turn.now()));
-        this.skew = faults.skew();
-        this.computing = faults.computing();
+        this(ports(builder(context, transport).faults(faults), settings));
+    }
+
+    private static <P extends RoundProcess<?, ?>> Builder<P> ports(Builder<P> ports, MemberSettings<P> settings) {
+        ports.limits(settings.mostLive(), settings.archived())
+                .seed(settings.seed())
+                .journal(settings.journal())
+                .joining(settings.joining());
+        return settings.alone()
+                ? ports.noticesEvery(settings.noticeNanos())
+                : ports.noticesAfter(settings.noticeNanos()).overseen();
     }
 
     /** Starts an instance with the input of this process. The number must not be {@linkplain #hasUsed used}. */
     public void start(long number, Object input, Instance<P> instance, long now) {
         turn.at(now);
-        if (!up) {
-            live.neverStarted(instance, End.DOWN);
-        } else if (now < busyUntil || skew > 0 || !toStart.isEmpty()) {
-            toStart.addLast(new Start<>(now + skew, number, input, instance));
+        if (up) {
+            environment.start(this, number, input, instance, now);
         } else {
-            begin(number, input, instance);
+            neverStarted(instance, End.DOWN);
         }
     }
 
-    private void begin(long number, Object input, Instance<P> instance) {
+    void neverStarted(Instance<P> instance, End reason) {
+        live.neverStarted(instance, reason);
+    }
+
+    void begin(long number, Object input, Instance<P> instance) {
         if (live.begin(number, input, instance)) {
-            router.started(number);
+            router.handOver(number, number);
         }
     }
 
@@ -106,100 +229,91 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         live.recover(kept, instances);
     }
 
-    /** Handles a batch. The transport vouches for its sender. */
+    /** Handles a batch, whose sender is then not suspected. The transport vouches for that sender. */
     public void receive(int from, Batch batch, long now) {
         turn.at(now);
         if (up) {
-            boolean free = now >= busyUntil && computing == 0;
-            for (int i = 0; i < batch.size; i++) {
-                long delay = batch.delay(i);
-                if (!free || delay > 0) {
-                    delayed.add(
-                            now + delay, from, batch.kinds[i], batch.instances[i], batch.rounds[i], batch.payloads[i]);
-                } else {
-                    router.handle(from, batch.kinds[i], batch.instances[i], batch.rounds[i], batch.payloads[i]);
-                }
-            }
+            live.trust(from);
+            environment.receive(this, from, batch, now);
         }
         outbox.reuse(batch);
+    }
+
+    void handle(int from, byte kind, long number, int round, Object payload) {
+        router.handle(from, kind, number, round, payload);
+    }
+
+    /**
+     * Says which processes have long been silent. Rounds stop waiting for them, if the algorithm allows any heard-of
+     * sets. A process stays suspected until the next call, or until a batch of it comes. A wrong suspicion costs time,
+     * never safety. Rounds close at the next {@link #tick}.
+     */
+    public void suspect(PidSet silent, long now) {
+        turn.at(now);
+        live.suspect(silent);
     }
 
     /** Handles the starts, messages, timers and notices that are due. */
     public void tick(long now) {
         turn.at(now);
-        if (now < busyUntil) {
-            return;
+        environment.tick(this, now);
+    }
+
+    /** The time of the earliest timer that is due, or {@link Long#MAX_VALUE} if none is. */
+    long dueTimer(long now) {
+        return deadlines.isDue(now) ? deadlines.next() : Long.MAX_VALUE;
+    }
+
+    /** Handles the earliest timer, which must be due. */
+    void expireTimer(long now) {
+        live.timedOut(deadlines.expired(now));
+    }
+
+    void expireTimers(long now) {
+        while (deadlines.isDue(now)) {
+            expireTimer(now);
         }
-        while (!toStart.isEmpty() && toStart.peekFirst().at() <= now) {
-            Start<P> next = toStart.pollFirst();
-            begin(next.number(), next.input(), next.instance());
-        }
-        if (computing > 0) {
-            compute(now);
-        } else {
-            while (delayed.next() <= now) {
-                handleNext();
-            }
-            for (LiveInstance<P> it = deadlines.expired(now); it != null; it = deadlines.expired(now)) {
-                live.timedOut(it);
-            }
-        }
+    }
+
+    void sendNotices(long now) {
         while (done.noticeDue() <= now) {
             turn.tellDone(done.nextNotice());
         }
     }
 
-    private void handleNext() {
-        int place = delayed.take();
-        router.handle(
-                delayed.from(place),
-                delayed.kind(place),
-                delayed.number(place),
-                delayed.round(place),
-                delayed.payload(place));
-    }
-
-    /** Lets the current event take effect, and begins the earliest waiting message or timer. */
-    private void compute(long now) {
-        if (computes) {
-            computes = false;
-            boolean timer = deadlines.isDue(now);
-            if (delayed.next() <= (timer ? deadlines.next() : now)) {
-                handleNext();
-            } else if (timer) {
-                live.timedOut(deadlines.expired(now));
-            }
-        }
-        if (delayed.next() <= now || deadlines.isDue(now)) {
-            computes = true;
-            busyUntil = now + computing;
-        }
-    }
-
-    /** Pauses the process. Messages, timers and starts wait meanwhile. */
+    /**
+     * Pauses the process. Messages, timers and starts wait meanwhile.
+     *
+     * @throws IllegalStateException if the machine was built without {@linkplain Builder#faults faults}
+     */
     public void pause(long nanos, long now) {
         turn.at(now);
         if (up) {
-            busyUntil = Math.max(busyUntil, now) + nanos;
+            environment.pause(nanos, now);
         }
     }
 
     /** The time of the next {@link #tick}, or {@link Long#MAX_VALUE}. */
     public long nextTick() {
-        long next = Math.min(delayed.next(), Math.min(deadlines.next(), done.noticeDue()));
-        return Math.max(
-                busyUntil,
-                toStart.isEmpty() ? next : Math.min(next, toStart.peekFirst().at()));
+        return environment.nextTick(Math.min(deadlines.next(), done.noticeDue()));
     }
 
     /** The number of messages and outcomes that wait for {@link #flush}. */
     public int gathered() {
-        return outbox.gathered() + outcomes.size();
+        return environment.isSyncing() ? 0 : outbox.gathered() + outcomes.size();
     }
 
     /** Keeps the state, then tells the outcomes, then sends the messages. */
     public void flush() {
-        journal.keep();
+        environment.flush(this, turn.now());
+    }
+
+    boolean hasUnsynced() {
+        return turn.hasUnsynced();
+    }
+
+    void syncAndRelease() {
+        turn.sync();
         outcomes.tell();
         outbox.flush();
     }
@@ -209,14 +323,10 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         up = false;
         outcomes.loseResults();
         live.crash();
-        delayed.clear();
         router.clear();
-        toStart.forEach(it -> live.neverStarted(it.instance(), End.DOWN));
-        toStart.clear();
+        environment.crash(this);
         outbox.clear();
         outcomes.tell();
-        busyUntil = Long.MIN_VALUE;
-        computes = false;
     }
 
     /** The process comes back, and takes part in instances with numbers above this one. */
@@ -230,6 +340,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     /** No instance up to this one starts here from now on. */
     public void bar(long lastNumber) {
         live.used().addUpTo(lastNumber);
+        router.handOver(Long.MIN_VALUE, lastNumber);
     }
 
     /** Whether the instance has started here, or never will. */
@@ -261,12 +372,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     /** Stops an instance without a notice to the others. */
     public void abandon(long number) {
         live.abandon(number);
-        toStart.removeIf(start -> {
-            if (start.number() == number) {
-                live.neverStarted(start.instance(), End.STOPPED);
-            }
-            return start.number() == number;
-        });
+        environment.abandon(this, number);
     }
 
     /**
@@ -279,7 +385,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     /** The number of messages that wait here: delayed ones, early ones, and those that came in a pause. */
     public int held() {
-        return delayed.size() + router.waiting();
+        return environment.held() + router.waiting();
     }
 
     /** The number of instances that take up memory here. */

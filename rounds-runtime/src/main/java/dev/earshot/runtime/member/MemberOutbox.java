@@ -1,13 +1,11 @@
 package dev.earshot.runtime.member;
 
-import dev.earshot.runtime.faults.Faults;
 import java.util.Arrays;
 
-/** Gathers outgoing messages by destination, and applies injected faults to them. */
+/** Gathers outgoing messages by destination. */
 final class MemberOutbox {
     private final int n;
-    private final int roundsPerPhase;
-    private final Faults.Sender faults;
+    private final Environment<?> environment;
     private final Transport transport;
     private final Batch[] outgoing;
     private final int[] capacities;
@@ -18,10 +16,9 @@ final class MemberOutbox {
     private int gathered;
     private long posted;
 
-    MemberOutbox(int n, int roundsPerPhase, Faults.Sender faults, Transport transport) {
+    MemberOutbox(int n, Environment<?> environment, Transport transport) {
         this.n = n;
-        this.roundsPerPhase = roundsPerPhase;
-        this.faults = faults;
+        this.environment = environment;
         this.transport = transport;
         this.outgoing = new Batch[n];
         this.capacities = new int[n];
@@ -40,22 +37,13 @@ final class MemberOutbox {
     }
 
     void post(int to, byte kind, long number, int round, Object payload, long now) {
-        posted++;
-        if (faults.isFaultless()) {
-            outgoing(to).add(kind, number, round, payload);
-            return;
-        }
-        int phase = kind < Batch.DONE ? round / roundsPerPhase : -1;
-        int copies = faults.repeats() ? 2 : 1;
-        for (int copy = 0; copy < copies; copy++) {
-            long fate = faults.fate(to, phase, now);
-            if (fate != Faults.Sender.LOST) {
-                outgoing(to).addDelayed(kind, number, round, payload, fate);
-            }
+        if (environment.post(this, to, kind, number, round, payload, now)) {
+            posted++;
         }
     }
 
-    private Batch outgoing(int to) {
+    /** The batch for this process, to which the caller adds one message. */
+    Batch to(int to) {
         gathered++;
         Batch batch = outgoing[to];
         if (batch == null) {

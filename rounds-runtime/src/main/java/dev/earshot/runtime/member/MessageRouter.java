@@ -5,7 +5,6 @@ import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
-import dev.earshot.runtime.faults.Faults;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import java.util.function.LongConsumer;
@@ -18,32 +17,30 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     private static final SenderStatus[] PROGRESS = SenderStatus.values();
 
     private final ProcessContext<P> context;
-    private final Faults.Sender faults;
+    private final Environment<P> environment;
     private final LiveInstances<P> live;
     private final Turn<P> turn;
     private final MemberOutbox outbox;
     private final LongConsumer heardOf;
     private final EarlyMessages early;
-    private final boolean alone;
     private long unclaimed;
 
     /** @param heardOf gets the number of a message if it is unused, and may start that instance */
     MessageRouter(
             ProcessContext<P> context,
-            MemberSettings<P> settings,
-            Faults.Sender faults,
+            int mostEarly,
+            Environment<P> environment,
             LiveInstances<P> live,
             Turn<P> turn,
             MemberOutbox outbox,
             LongConsumer heardOf) {
         this.context = context;
-        this.faults = faults;
+        this.environment = environment;
         this.live = live;
         this.turn = turn;
         this.outbox = outbox;
         this.heardOf = heardOf;
-        this.early = new EarlyMessages(settings.mostLive());
-        this.alone = settings.alone();
+        this.early = new EarlyMessages(mostEarly);
     }
 
     void handle(int from, byte kind, long number, int round, Object payload) {
@@ -55,12 +52,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         RoundMachine<P> machine = turn.of(it);
         long clock = turn.clock();
         if (kind < Batch.PRESENT) {
-            machine.received(
-                    from,
-                    round,
-                    PROGRESS[kind - Batch.ROUND],
-                    faults.isFaultless() ? payload : arriving(it, from, round, payload),
-                    clock);
+            machine.received(from, round, PROGRESS[kind - Batch.ROUND], arriving(it, from, round, payload), clock);
         } else if (kind < Batch.DONE) {
             machine.present(from, round, PROGRESS[kind - Batch.PRESENT], clock);
         } else if (kind == Batch.DONE) {
@@ -74,7 +66,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     }
 
     private Object arriving(LiveInstance<P> it, int from, int round, Object sent) {
-        Object arriving = sent == NullMessage.SENT ? sent : faults.arriving(from, round, sent);
+        Object arriving = sent == NullMessage.SENT ? sent : environment.arriving(from, round, sent);
         if (arriving != sent && it.instance.observer() != null) {
             it.machine.wasSent(from, round, sent);
         }
@@ -110,15 +102,15 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         if (asks) {
             unclaimed++;
         }
-        if (alone && kind < Batch.DONE) {
+        if (kind < Batch.DONE) {
             outbox.post(from, Batch.GONE, number, 0, null, turn.now());
         }
     }
 
-    /** Handles the messages that waited for this instance, and for the numbers that its start has used up. */
-    void started(long number) {
+    /** Handles the messages that waited for these numbers, which are used. */
+    void handOver(long first, long last) {
         if (early.size() > 0) {
-            early.handOver(alone ? number : Long.MIN_VALUE, number, this::handle);
+            early.handOver(first, last, this::handle);
         }
     }
 

@@ -8,48 +8,49 @@ import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
 import dev.earshot.specs.RoundProcess;
+import java.util.function.LongUnaryOperator;
 
 /** Carries out the effects of the instance whose machine is running. */
 final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private final int self;
     private final int n;
-    private final double rate;
+    private final Environment<P> environment;
     private final MemberOutbox outbox;
     private final Deadlines<P> deadlines;
     private final Lingering<P> done;
     private final Outcomes<P> outcomes;
     private final Journal<? super P> journal;
-    private final long noticeNanos;
-    private final boolean alone;
+    private final LongUnaryOperator noticeDue;
     private LiveInstance<P> current;
     private long now;
     private long clock;
+    private boolean unsynced;
 
-    /** @param rate how many nanoseconds the clock of the process advances in one */
+    /** @param noticeDue from the time of a result to that of its notice */
     Turn(
             ProcessContext<P> context,
-            double rate,
+            Environment<P> environment,
             MemberOutbox outbox,
             Deadlines<P> deadlines,
             Lingering<P> done,
             Outcomes<P> outcomes,
-            MemberSettings<P> settings) {
+            Journal<? super P> journal,
+            LongUnaryOperator noticeDue) {
         this.self = context.self().index();
         this.n = context.n();
-        this.rate = rate;
+        this.environment = environment;
         this.outbox = outbox;
         this.deadlines = deadlines;
         this.done = done;
         this.outcomes = outcomes;
-        this.journal = settings.journal();
-        this.alone = settings.alone();
-        this.noticeNanos = settings.noticeNanos();
+        this.journal = journal;
+        this.noticeDue = noticeDue;
     }
 
     /** Sets the current time. */
     void at(long time) {
         now = time;
-        clock = rate == 1 ? time : (long) (time * rate);
+        clock = environment.clock(time);
     }
 
     long now() {
@@ -67,6 +68,16 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     RoundMachine<P> of(LiveInstance<P> it) {
         current = it;
         return it.machine;
+    }
+
+    /** Whether the journal has got changes since its last sync. */
+    boolean hasUnsynced() {
+        return unsynced;
+    }
+
+    void sync() {
+        journal.keep();
+        unsynced = false;
     }
 
     /** Tells the others that this process is done with the instance. */
@@ -101,11 +112,12 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     @Override
     public void setTimer(int round, long nanos) {
         current.timerRound = round;
-        deadlines.set(current, now + (rate == 1 ? nanos : (long) (nanos / rate)));
+        deadlines.set(current, now + environment.duration(nanos));
     }
 
     @Override
     public void persist(int round) {
+        unsynced = true;
         journal.state(current.number, round, current.machine.process());
     }
 
@@ -116,16 +128,17 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     public void output(int round, Object value) {
         current.reported = true;
         current.result = value;
+        unsynced = true;
         journal.result(current.number, round, value);
         outcomes.output(current.instance, round, value);
-        // between machines each frame costs, so notices fall due together
-        done.add(current, now + noticeNanos - (alone ? Math.floorMod(now, noticeNanos) : 0));
+        done.add(current, noticeDue.applyAsLong(now));
     }
 
     @Override
     public void learned(int from, Object value) {
         current.reported = true;
         current.result = value;
+        unsynced = true;
         journal.result(current.number, -1, value);
         outcomes.learned(current.instance, from, value);
         tellDone(current);
@@ -144,6 +157,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     @Override
     public void ended(End reason) {
         if (reason != End.CRASHED) {
+            unsynced = true;
             journal.ended(current.number);
         }
     }

@@ -1,0 +1,228 @@
+package dev.earshot.runtime.member;
+
+import dev.earshot.runtime.core.End;
+import dev.earshot.runtime.faults.Faults;
+import dev.earshot.specs.RoundProcess;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The simulated faults of one process: lost, repeated, delayed and altered messages, a drifting clock, late starts,
+ * pauses, and time for computing and for syncs. It only withholds, delays and alters what passes between the machine
+ * and its driver.
+ */
+@NullMarked
+final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P> {
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private record Start<P extends RoundProcess<?, ?>>(
+            long at, long number, @Nullable Object input, Instance<P> instance) {}
+
+    private final Faults.Sender faults;
+    private final int roundsPerPhase;
+    private final double rate;
+    private final long skew;
+    private final long computing;
+    private final long syncNanos;
+    private final boolean overseen;
+    private final InFlight delayed = new InFlight();
+    private final Deque<Start<P>> toStart = new ArrayDeque<>();
+
+    /** The process handles nothing before this time. */
+    private long busyUntil = Long.MIN_VALUE;
+    /** Whether the process is busy with an event. That event takes effect at {@link #busyUntil}. */
+    private boolean computes;
+    /** When the current sync ends; at most {@link #busyUntil}, unless there is none. */
+    private long syncedAt = NEVER;
+
+    /** See {@link MemberMachine.Builder#syncTime} and {@link MemberMachine.Builder#overseen}. */
+    FaultInjector(Faults.Sender faults, int roundsPerPhase, long syncNanos, boolean overseen) {
+        this.faults = faults;
+        this.roundsPerPhase = roundsPerPhase;
+        this.rate = faults.rate();
+        this.skew = faults.skew();
+        this.computing = faults.computing();
+        this.syncNanos = syncNanos;
+        this.overseen = overseen;
+    }
+
+    @Override
+    public long clock(long now) {
+        return rate == 1 ? now : (long) (now * rate);
+    }
+
+    @Override
+    public long duration(long nanos) {
+        return rate == 1 ? nanos : (long) (nanos / rate);
+    }
+
+    @Override
+    public void start(MemberMachine<P> member, long number, @Nullable Object input, Instance<P> instance, long now) {
+        if (now < busyUntil || skew > 0 || isSyncing() || !toStart.isEmpty()) {
+            toStart.addLast(new Start<>(now + skew, number, input, instance));
+        } else {
+            begin(member, number, input, instance);
+        }
+    }
+
+    private void begin(MemberMachine<P> member, long number, @Nullable Object input, Instance<P> instance) {
+        if (overseen && number > Long.MIN_VALUE) {
+            member.bar(number - 1);
+        }
+        member.begin(number, input, instance);
+    }
+
+    @Override
+    public void receive(MemberMachine<P> member, int from, Batch batch, long now) {
+        boolean free = now >= busyUntil && computing == 0 && !isSyncing();
+        for (int i = 0; i < batch.size; i++) {
+            long delay = batch.delay(i);
+            if (!free || delay > 0) {
+                delayed.add(now + delay, from, batch.kinds[i], batch.instances[i], batch.rounds[i], batch.payloads[i]);
+            } else {
+                member.handle(from, batch.kinds[i], batch.instances[i], batch.rounds[i], batch.payloads[i]);
+            }
+        }
+    }
+
+    @Override
+    public Object arriving(int from, int round, Object sent) {
+        return faults.isFaultless() ? sent : faults.arriving(from, round, sent);
+    }
+
+    @Override
+    public void tick(MemberMachine<P> member, long now) {
+        if (isSyncing() && syncedAt <= now) {
+            syncedAt = NEVER;
+            member.syncAndRelease();
+        }
+        if (now < busyUntil) {
+            return;
+        }
+        while (!toStart.isEmpty() && toStart.getFirst().at() <= now) {
+            Start<P> next = toStart.removeFirst();
+            begin(member, next.number(), next.input(), next.instance());
+        }
+        if (computing > 0) {
+            compute(member, now);
+        } else {
+            while (delayed.next() <= now) {
+                handleNext(member);
+            }
+            member.expireTimers(now);
+        }
+        member.sendNotices(now);
+    }
+
+    private void handleNext(MemberMachine<P> member) {
+        int place = delayed.take();
+        member.handle(
+                delayed.from(place),
+                delayed.kind(place),
+                delayed.number(place),
+                delayed.round(place),
+                delayed.payload(place));
+    }
+
+    /** Lets the current event take effect, and begins the earliest waiting message or timer. */
+    private void compute(MemberMachine<P> member, long now) {
+        if (computes) {
+            computes = false;
+            long timer = member.dueTimer(now);
+            if (delayed.next() <= Math.min(timer, now)) {
+                handleNext(member);
+            } else if (timer <= now) {
+                member.expireTimer(now);
+            }
+        }
+        if (delayed.next() <= now || member.dueTimer(now) <= now) {
+            computes = true;
+            busyUntil = now + computing;
+        }
+    }
+
+    @Override
+    public long nextTick(long due) {
+        if (isSyncing()) {
+            return syncedAt;
+        }
+        long next = Math.min(delayed.next(), due);
+        return Math.max(
+                busyUntil,
+                toStart.isEmpty() ? next : Math.min(next, toStart.getFirst().at()));
+    }
+
+    @Override
+    public boolean post(
+            MemberOutbox outbox, int to, byte kind, long number, int round, @Nullable Object payload, long now) {
+        if (overseen && kind == Batch.GONE) {
+            return false;
+        }
+        if (faults.isFaultless()) {
+            outbox.to(to).add(kind, number, round, payload);
+            return true;
+        }
+        int phase = kind < Batch.DONE ? round / roundsPerPhase : -1;
+        int copies = faults.repeats() ? 2 : 1;
+        for (int copy = 0; copy < copies; copy++) {
+            long fate = faults.fate(to, phase, now);
+            if (fate != Faults.Sender.LOST) {
+                outbox.to(to).addDelayed(kind, number, round, payload, fate);
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void flush(MemberMachine<P> member, long now) {
+        if (isSyncing()) {
+            return;
+        }
+        if (syncNanos > 0 && member.hasUnsynced()) {
+            syncedAt = now + syncNanos;
+            busyUntil = Math.max(busyUntil, now) + syncNanos;
+        } else {
+            member.syncAndRelease();
+        }
+    }
+
+    @Override
+    public boolean isSyncing() {
+        return syncedAt != NEVER;
+    }
+
+    @Override
+    public void pause(long nanos, long now) {
+        busyUntil = Math.max(busyUntil, now) + nanos;
+        if (isSyncing()) {
+            syncedAt += nanos;
+        }
+    }
+
+    @Override
+    public int held() {
+        return delayed.size();
+    }
+
+    @Override
+    public void abandon(MemberMachine<P> member, long number) {
+        toStart.removeIf(start -> {
+            if (start.number() == number) {
+                member.neverStarted(start.instance(), End.STOPPED);
+            }
+            return start.number() == number;
+        });
+    }
+
+    @Override
+    public void crash(MemberMachine<P> member) {
+        delayed.clear();
+        toStart.forEach(start -> member.neverStarted(start.instance(), End.DOWN));
+        toStart.clear();
+        busyUntil = Long.MIN_VALUE;
+        computes = false;
+        syncedAt = NEVER;
+    }
+}
