@@ -5,7 +5,10 @@ import java.util.Optional;
 
 /** One file whose content outlasts a crash. Its {@code toString} names it in errors. */
 public interface Disk extends AutoCloseable {
-    /** Writes are atomic in aligned blocks of this many bytes: after a crash each has its old or its new content. */
+    /**
+     * The unit of a torn write: after a crash, each aligned sector of this many bytes has its old or its new content. A
+     * journal writes aligned blocks of eight sectors, and also survives garbage in one block of the interrupted write.
+     */
     int SECTOR = 512;
 
     /** The whole file, if there is one. */

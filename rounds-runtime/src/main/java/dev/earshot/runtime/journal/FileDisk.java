@@ -48,7 +48,7 @@ public final class FileDisk implements Disk {
         lock();
         return Files.notExists(file, LinkOption.NOFOLLOW_LINKS)
                 ? Optional.empty()
-                : Optional.of(Files.readAllBytes(file));
+                : Optional.of(JournalBytes.read(file));
     }
 
     private Path existing() {
@@ -95,18 +95,25 @@ public final class FileDisk implements Disk {
         Path next = folder.resolve("journal.next");
         try {
             channel = FileChannel.open(next, CREATE, WRITE, TRUNCATE_EXISTING);
-            put(ByteBuffer.wrap(sectors), 0);
-            // zeros are written, so that later syncs need no room and change no metadata
-            ByteBuffer zeros = ByteBuffer.allocate(PIECE);
-            for (int at = sectors.length; at < size; at += PIECE) {
-                put(zeros.clear().limit(Math.min(PIECE, size - at)), at);
+            // The whole size is written. Where a file system overwrites in place, later syncs then need no room and
+            // change no metadata. One that copies on write (ZFS, btrfs, APFS) can run out of room at any sync.
+            for (int at = 0; at < size; at += Math.min(PIECE, size - at)) {
+                int length = Math.min(PIECE, size - at);
+                ByteBuffer piece = at + length <= sectors.length
+                        ? ByteBuffer.wrap(sectors, at, length).slice()
+                        : ByteBuffer.allocate(length)
+                                .put(0, sectors, Math.min(at, sectors.length), Math.max(0, sectors.length - at));
+                put(piece, at);
             }
             channel.force(true);
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(next);
         }
-        sync(folder);
+        if (!sync(folder)) {
+            // the nearest thing: flush the file under its new name
+            channel.force(true);
+        }
     }
 
     private void create() throws IOException {
@@ -121,10 +128,21 @@ public final class FileDisk implements Disk {
         }
     }
 
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel names = FileChannel.open(directory, READ)) {
+    /** Makes the names in a directory durable; false where directories cannot be opened, as on Windows. */
+    private static boolean sync(Path directory) throws IOException {
+        FileChannel names;
+        try {
+            names = FileChannel.open(directory, READ);
+        } catch (IOException e) {
+            if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+                throw e;
+            }
+            return false;
+        }
+        try (names) {
             names.force(true);
         }
+        return true;
     }
 
     @Override

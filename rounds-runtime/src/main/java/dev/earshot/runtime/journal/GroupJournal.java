@@ -2,12 +2,9 @@ package dev.earshot.runtime.journal;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
-import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.core.Persisted;
-import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.member.Recovered;
 import dev.earshot.runtime.member.UsedNumbers;
-import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -16,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The journal state of one group, including the changes that are not yet written. */
-final class GroupJournal<P extends RoundProcess<?, ?>> {
+final class GroupJournal {
     private static final int HAS_RESULT = 1;
     private static final int ENDED = 2;
 
@@ -37,26 +34,23 @@ final class GroupJournal<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private final ProcessContext<P> context;
-    private final Codec<Object[]> states;
-    private final Codec<Object> outputs;
+    private final int mostStates;
     private final int mostPast;
     private final Map<Long, Entry> live = new LinkedHashMap<>();
     private final Deque<Entry> past = new ArrayDeque<>();
     private final List<Entry> changed = new ArrayList<>();
+    private final ByteWriter scratch = new ByteWriter();
     private UsedNumbers used = new UsedNumbers();
 
-    GroupJournal(ProcessContext<P> context, Codec<Object[]> states, Codec<Object> outputs, int mostPast) {
-        this.context = context;
-        this.states = states;
-        this.outputs = outputs;
+    GroupJournal(int mostStates, int mostPast) {
+        this.mostStates = mostStates;
         this.mostPast = mostPast;
     }
 
-    void state(long instance, int round, P process) {
+    void state(long instance, int round, Object[] state) {
         Entry entry = changing(instance);
         entry.round = round;
-        push(entry, context.protocol().fields().values(process));
+        push(entry, state);
         entry.unwrittenStates++;
     }
 
@@ -94,7 +88,7 @@ final class GroupJournal<P extends RoundProcess<?, ?>> {
     }
 
     private void push(Entry entry, Object[] state) {
-        if (entry.states.size() == context.statesToKeep()) {
+        if (entry.states.size() == mostStates) {
             entry.states.removeFirst();
         }
         entry.states.addLast(state);
@@ -120,10 +114,10 @@ final class GroupJournal<P extends RoundProcess<?, ?>> {
         return half;
     }
 
-    void writeChanges(ByteWriter out) {
+    void writeChanges(JournalCodecs codecs, ByteWriter out) {
         out.writeNumber(changed.size());
         for (Entry entry : changed) {
-            write(entry, entry.unwrittenStates, entry.unwrittenResult, out);
+            write(entry, entry.unwrittenStates, entry.unwrittenResult, codecs, out);
             entry.changed = false;
             entry.unwrittenStates = 0;
             entry.unwrittenResult = false;
@@ -131,19 +125,19 @@ final class GroupJournal<P extends RoundProcess<?, ?>> {
         changed.clear();
     }
 
-    void writeAll(ByteWriter out) {
+    void writeAll(JournalCodecs codecs, ByteWriter out) {
         used.write(out);
         out.writeNumber(past.size() + live.size());
-        past.forEach(entry -> write(entry, 0, true, out));
-        live.values().forEach(entry -> write(entry, Integer.MAX_VALUE, entry.result != null, out));
+        past.forEach(entry -> write(entry, 0, true, codecs, out));
+        live.values().forEach(entry -> write(entry, Integer.MAX_VALUE, entry.result != null, codecs, out));
     }
 
-    private void write(Entry entry, int lastStates, boolean result, ByteWriter out) {
+    private void write(Entry entry, int lastStates, boolean result, JournalCodecs codecs, ByteWriter out) {
         out.writeNumber(entry.number);
         out.writeByte((result ? HAS_RESULT : 0) | (entry.states == null ? ENDED : 0));
         if (result) {
             out.writeNumber(entry.resultRound);
-            outputs.write(entry.result, out);
+            codecs.writeResult(entry.result, scratch, out);
         }
         if (entry.states == null) {
             return;
@@ -153,13 +147,13 @@ final class GroupJournal<P extends RoundProcess<?, ?>> {
         out.writeNumber(Math.min(left, lastStates));
         for (Object[] state : entry.states) {
             if (left-- <= lastStates) {
-                states.write(state, out);
+                codecs.writeState(state, scratch, out);
             }
         }
     }
 
     /** Reads what {@link #writeAll} wrote, or {@link #writeChanges}. */
-    void read(ByteReader in, boolean all) {
+    void read(ByteReader in, boolean all, JournalCodecs.Decoder decoder) {
         if (all) {
             used = UsedNumbers.read(in);
         }
@@ -168,7 +162,7 @@ final class GroupJournal<P extends RoundProcess<?, ?>> {
             int flags = in.readChoice(HAS_RESULT | ENDED);
             if ((flags & HAS_RESULT) != 0) {
                 entry.resultRound = (int) in.readNumber();
-                entry.result = outputs.read(in);
+                entry.result = decoder.result(in);
             }
             if ((flags & ENDED) != 0) {
                 end(entry);
@@ -176,7 +170,7 @@ final class GroupJournal<P extends RoundProcess<?, ?>> {
             }
             entry.round = (int) in.readNumber();
             for (long left = in.readNumber(); left > 0; left--) {
-                push(entry, states.read(in));
+                push(entry, decoder.state(in));
             }
         }
     }

@@ -2,20 +2,19 @@ package dev.earshot.runtime.journal;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
-import dev.earshot.runtime.codec.Codec;
-import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.Recovered;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Supplier;
+import java.util.Optional;
 
 /**
  * The journals of all groups of one process, on one disk. When one journal must be made durable, all are, with one
@@ -26,22 +25,22 @@ import java.util.function.Supplier;
  */
 @Internal
 public final class JournalFile<P extends RoundProcess<?, ?>> {
-    /** The first byte of a file; it changes when what follows does. */
-    private static final int FORM = 1;
-
-    /** Where a checkpoint has more bytes, old results are forgotten early. */
-    private static final int LARGE = 64 << 20;
-
-    private static final Codec<String> TEXT = Codec.of(String.class);
+    /** The size to which the files of a deployed member grow, unless their checkpoints need more. */
+    public static final int FILE_BYTES = 8 << 20;
 
     private final Disk disk;
     private final SectorLog log;
-    private final String owner;
-    private final Supplier<GroupJournal<P>> empty;
-    private final Map<Integer, GroupJournal<P>> groups = new TreeMap<>();
-    private final Map<Integer, GroupJournal<P>> changed = new LinkedHashMap<>();
+    private final ProcessContext<P> context;
+    private final JournalCodecs codecs;
+    private final JournalState state;
+    private final long openedAt;
+    private final List<String> remarks = new ArrayList<>();
+    private final Map<Integer, GroupJournal> changed = new LinkedHashMap<>();
     private final ByteWriter out = new ByteWriter();
-    private byte[] note = {};
+    private JournalHeader header;
+    /** The header that was read; null if there was no file. */
+    private JournalHeader stored;
+
     private boolean noteChanged;
     /**
      * Whether something was told that may be relied on. At first that is what was read, which may never have been
@@ -51,27 +50,58 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
 
     private RefusedException failure;
 
-    /**
-     * Reads what is on the disk, and writes nothing.
-     *
-     * @param owner says whose journal it is: the process, its group and its code
-     * @param values what the type parameter of the algorithm stands for
-     * @param results of each group, the results of this many ended instances are kept
-     * @throws RefusedException if the journal is locked, damaged, or of another owner
-     * @throws dev.earshot.specs.ProtocolException if states or results cannot be written as bytes
-     */
+    /** For an owner that is only a text. */
     public JournalFile(Disk disk, String owner, ProcessContext<P> context, Class<?> values, int results) {
+        this(
+                disk,
+                Identity.ofText(
+                        owner.contains(" of ")
+                                ? owner.substring(owner.indexOf(" of ") + 4)
+                                : "'' (n=1, , fingerprint 0000000000000000)"),
+                context,
+                JournalCodecs.of(context.protocol(), values),
+                results,
+                FILE_BYTES);
+    }
+
+    /**
+     * Reads what is on the disk, and writes nothing. The first sync replaces the file by one of the current format.
+     *
+     * @param context names the process whose journal it is
+     * @param results of each group, the results of this many ended instances are kept
+     * @param fileBytes files grow to this size, unless their checkpoints need more
+     * @throws RefusedException if the journal is locked, damaged, of a later format, or of another owner
+     */
+    public JournalFile(
+            Disk disk, Identity identity, ProcessContext<P> context, JournalCodecs codecs, int results, int fileBytes) {
         this.disk = disk;
-        this.log = new SectorLog(disk);
-        this.owner = owner;
-        Codec<Object[]> states = Codec.ofStates(context.protocol(), values);
-        Codec<Object> outputs = Codec.ofOutputs(context.protocol(), values);
-        this.empty = () -> new GroupJournal<>(context, states, outputs, results);
+        this.log = new SectorLog(disk, fileBytes);
+        this.header = JournalHeader.of(context.self().index(), identity);
+        this.context = context;
+        this.codecs = codecs;
+        this.state = new JournalState(context.statesToKeep(), results);
         try {
-            log.replay(this::read);
+            disk.read().ifPresent(this::replay);
         } catch (IOException e) {
             throw new RefusedException("the journal " + disk + " cannot be opened: " + e.getMessage()
                     + "; name a folder that this user may read and write");
+        } catch (UnreadableException e) {
+            throw e.of(disk);
+        }
+        this.openedAt = state.position;
+    }
+
+    private void replay(byte[] file) {
+        SectorScan scan = new SectorScan(file);
+        scan.replay(this::read);
+        if (scan.tail() == SectorScan.Tail.DROPPED) {
+            remarks.add("has dropped an incomplete write at offset " + scan.tailOffset() + " of its journal");
+        } else if (scan.tail() == SectorScan.Tail.REBUILT) {
+            remarks.add("has rebuilt the last record of its journal, at offset " + scan.tailOffset()
+                    + "; unless the machine has crashed, check the disk");
+        }
+        if (stored.format() != header.format()) {
+            remarks.add("has migrated its journal from format " + stored.format() + " to " + header.format());
         }
     }
 
@@ -79,53 +109,68 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         ByteReader in = ByteReader.ofOwn(record);
         try {
             if (offset == 0) {
-                checkOwner(in);
+                stored = JournalHeader.read(in, header.identity());
+                header = header.after(stored);
             }
-            byte[] newer = in.readBytes();
-            note = newer.length == 0 ? note : newer;
-            while (in.remaining() > 0) {
-                group((int) in.readNumber()).read(in, offset == 0);
-            }
-        } catch (MalformedException e) {
-            throw log.damaged(offset, e.getMessage());
+            state.readPositionAndNote(stored.format(), in);
+            state.readGroups(in, offset == 0, codecs.decoder(stored.format()));
+        } catch (UnreadableException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            // the bytes of another type can also break a constructor
+            throw UnreadableException.ofOtherCode(
+                    stored == null ? "the member that wrote it" : stored.owner(), offset, e.getMessage());
         }
     }
 
-    private void checkOwner(ByteReader in) {
-        int form = in.readByte();
-        if (form != FORM) {
-            throw new RefusedException("the journal " + disk + " has form " + form + ", and this Earshot reads form "
-                    + FORM + "; use the Earshot that wrote it");
-        }
-        String found = TEXT.read(in);
-        if (!found.equals(owner)) {
-            throw new RefusedException("the journal " + disk + " is that of " + found + ", and this is " + owner
-                    + "; start what wrote it, or name another folder");
-        }
+    /** What an operator should know of the opening. Each continues "p0 ", and is true after the first sync. */
+    public List<String> remarks() {
+        return List.copyOf(remarks);
     }
 
-    private GroupJournal<P> group(int group) {
-        return groups.computeIfAbsent(group, key -> empty.get());
+    /** The identity of the process as the {@linkplain Identity#after successor} of the one that was read. */
+    public Identity identity() {
+        return header.identity();
+    }
+
+    /** A {@linkplain Identity#note note} on the identity that was read; it continues "the journal ". */
+    public Optional<String> identityNote() {
+        return Optional.ofNullable(stored).flatMap(it -> header.identity().note(it.identity()));
+    }
+
+    /** How many syncs the journal has had in its life; 0 if it is new or has format 1. */
+    public long position() {
+        return state.position;
+    }
+
+    /** The position after the next {@link #keep}, if nothing more changes. */
+    public long nextPosition() {
+        return state.position + (urgent ? 1 : 0);
+    }
+
+    /** The position that was read from the disk. */
+    public long openedAt() {
+        return openedAt;
     }
 
     /** The groups of which it knows something. */
     public List<Integer> groups() {
-        return List.copyOf(groups.keySet());
+        return List.copyOf(state.groups().keySet());
     }
 
     /** What it knows of the group. */
     public Recovered recovered(int group) {
-        return group(group).recovered();
+        return state.group(group).recovered();
     }
 
     /** The journal of a group. */
     public Journal<P> of(int group) {
-        GroupJournal<P> journal = group(group);
+        GroupJournal journal = state.group(group);
         Integer key = group;
         return new Journal<>() {
             @Override
             public void state(long instance, int round, P process) {
-                journal.state(instance, round, process);
+                journal.state(instance, round, context.protocol().fields().values(process));
                 changed(true);
             }
 
@@ -155,14 +200,19 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
 
     /** What the process keeps beside its instances; empty in a new journal. */
     public byte[] note() {
-        return note.clone();
+        return state.note.clone();
     }
 
     /** Replaces the note with these bytes, which must not be empty. */
     public void note(byte[] newer) {
-        note = newer.clone();
-        noteChanged = true;
+        noteLazily(newer);
         urgent = true;
+    }
+
+    /** Replaces the note, and asks for no sync: it becomes durable with the next one. */
+    public void noteLazily(byte[] newer) {
+        state.note = newer.clone();
+        noteChanged = true;
     }
 
     /**
@@ -178,47 +228,20 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         if (!urgent) {
             return false;
         }
-        out.writeBytes(noteChanged ? note : new byte[0]);
-        changed.forEach((group, journal) -> {
-            out.writeNumber(group);
-            journal.writeChanges(out);
-        });
+        state.writeChanges(noteChanged, changed, codecs, out);
         try {
-            log.append(out.take(), this::checkpoint);
+            log.append(out.take(), () -> state.checkpoint(header, codecs));
         } catch (IOException e) {
             failure = new RefusedException("the journal " + disk + " cannot be written: " + e.getMessage()
                     + "; the process stops, and all that it has told is kept;"
                     + " start it again when the disk works and has room");
             throw failure;
         }
+        state.position++;
         changed.clear();
         noteChanged = false;
         urgent = false;
         return true;
-    }
-
-    private byte[] checkpoint() {
-        byte[] all = everything();
-        while (all.length > LARGE
-                && groups.values().stream()
-                                .mapToInt(GroupJournal::forgetOlderHalf)
-                                .sum()
-                        > 0) {
-            all = everything();
-        }
-        return all;
-    }
-
-    private byte[] everything() {
-        ByteWriter all = new ByteWriter();
-        all.writeByte(FORM);
-        TEXT.write(owner, all);
-        all.writeBytes(note);
-        groups.forEach((group, journal) -> {
-            all.writeNumber(group);
-            journal.writeAll(all);
-        });
-        return all.take();
     }
 
     /** How many bytes a recovery would read. */

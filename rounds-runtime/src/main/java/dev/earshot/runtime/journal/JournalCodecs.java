@@ -1,0 +1,89 @@
+package dev.earshot.runtime.journal;
+
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.Codec;
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * How the states and results of an algorithm are stored. Immutable, so journals can share it.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class JournalCodecs {
+    /** Reads the states and results of one format. */
+    interface Decoder {
+        Object[] state(ByteReader in);
+
+        Object result(ByteReader in);
+    }
+
+    /** For format 2 without the classes: a state has no fields, and a result is its bytes. */
+    static final Decoder SKIPPING = new Decoder() {
+        @Override
+        public Object[] state(ByteReader in) {
+            in.readBytes();
+            return new Object[0];
+        }
+
+        @Override
+        public Object result(ByteReader in) {
+            return in.readBytes();
+        }
+    };
+
+    private final Codec<Object[]> states;
+    private final Codec<Object> results;
+
+    private JournalCodecs(Codec<Object[]> states, Codec<Object> results) {
+        this.states = states;
+        this.results = results;
+    }
+
+    /**
+     * Of an algorithm whose type parameter, if it has one, stands for these values.
+     *
+     * @throws dev.earshot.specs.ProtocolException if states or results cannot be written as bytes
+     */
+    public static JournalCodecs of(Protocol<?> protocol, Class<?> values) {
+        return new JournalCodecs(Codec.ofStates(protocol, values), Codec.ofOutputs(protocol, values));
+    }
+
+    void writeState(Object[] state, ByteWriter scratch, ByteWriter out) {
+        states.write(state, scratch);
+        out.writeBytes(scratch.take());
+    }
+
+    void writeResult(Object result, ByteWriter scratch, ByteWriter out) {
+        results.write(result, scratch);
+        out.writeBytes(scratch.take());
+    }
+
+    Decoder decoder(int format) {
+        return new Decoder() {
+            @Override
+            public Object[] state(ByteReader in) {
+                return format == 1 ? states.read(in) : delimited(states, in);
+            }
+
+            @Override
+            public Object result(ByteReader in) {
+                return format == 1 ? results.read(in) : delimited(results, in);
+            }
+        };
+    }
+
+    private static <T> T delimited(Codec<T> codec, ByteReader in) {
+        ByteReader own = ByteReader.ofOwn(in.readBytes());
+        T value = codec.read(own);
+        if (own.remaining() > 0) {
+            throw new MalformedException("a value has " + own.remaining() + " bytes more than its type");
+        }
+        return value;
+    }
+}
