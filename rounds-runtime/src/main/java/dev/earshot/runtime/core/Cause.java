@@ -2,7 +2,7 @@ package dev.earshot.runtime.core;
 
 /** Why a round closed. */
 public enum Cause {
-    /** The algorithm saw no use in waiting for more. */
+    /** There was no use in waiting for more: the algorithm said so, or the missing processes have long been silent. */
     ENOUGH,
     /** The round's time was over. */
     TIMEOUT,

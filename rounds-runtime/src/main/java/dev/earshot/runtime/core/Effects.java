@@ -1,5 +1,7 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.specs.PidSet;
+
 /**
  * Receives the effects that a machine requests as it runs. Calls allocate nothing. An implementation must not call the
  * machine back.
@@ -17,6 +19,11 @@ public interface Effects {
 
     /** The process has recovered its state from the start of this round. */
     default void resumed(int round) {}
+
+    /** The other processes that have long been silent. Call {@link RoundMachine#reconsider} when they change. */
+    default PidSet suspected() {
+        return PidSet.empty();
+    }
 
     /** Send this to one other process. */
     void send(int to, int round, SenderStatus progress, Object payload);

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 
 /** Passes effects on and tells an observer. */
@@ -28,6 +29,11 @@ final class ObservedEffects<P extends RoundProcess<?, ?>> implements Effects {
     public void started() {
         observer.started(self, machine.process());
         effects.started();
+    }
+
+    @Override
+    public PidSet suspected() {
+        return effects.suspected();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.specs.Outbox.Outgoing;
+import dev.earshot.specs.PidSet;
 import java.util.Arrays;
 
 /**
@@ -84,6 +85,12 @@ final class Outbound {
     /** Whether something was, or could have been, sent in the round, which is the current one. */
     boolean has(int current) {
         return round == current;
+    }
+
+    /** Whether the current round has no message for a process outside this set. */
+    boolean isOnlyFor(PidSet receivers) {
+        int only = out.onlyDestination();
+        return out.isSilent() || only >= 0 && receivers.contains(only);
     }
 
     /** Sends the other processes what the current round has for them. */

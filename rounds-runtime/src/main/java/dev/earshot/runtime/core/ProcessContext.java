@@ -5,6 +5,7 @@ import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
@@ -47,6 +48,9 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final Script script;
 
     final Sufficiency<P> sufficiency;
+    final Suspicion suspicion;
+    /** How many rounds were closed on suspicion. */
+    long hastened;
 
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script) {
         this.protocol = protocol;
@@ -63,6 +67,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.quick = (policy.ahead() + 1) * protocol.rounds().size();
         this.script = script;
         this.sufficiency = new Sufficiency<>(this);
+        this.suspicion = new Suspicion(this);
     }
 
     /**
@@ -172,9 +177,19 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         return enforced == null ? 1 : policy.repeat();
     }
 
+    /** Whether the process has no majority left if it suspects these others. */
+    public boolean isCutOff(PidSet suspected) {
+        return suspicion.isCutOff(suspected);
+    }
+
     /** How many rounds were closed for this reason, over all instances. */
     public long closed(Cause cause) {
         return closed[cause.ordinal()];
+    }
+
+    /** How many of the rounds that count as {@link Cause#ENOUGH} were closed because of suspected processes. */
+    public long closedOnSuspicion() {
+        return hastened;
     }
 
     /** How many rounds were closed with a heard-of set of this size, from 0 to n. */

@@ -3,6 +3,7 @@ package dev.earshot.runtime.core;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Content;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,9 +13,9 @@ import java.util.Map;
  * the same events give the same run, whether a network or a seeded schedule drives it.
  *
  * <p>Rounds are communication-closed: a message is used in its own round or not at all. A message of a closed round is
- * counted and dropped; one of a later round is kept for it. A round closes for one of three reasons, in this order of
+ * counted and dropped; one of a later round is kept for it. A round closes for one of four reasons, in this order of
  * preference: the algorithm has heard {@linkplain dev.earshot.specs.Round#enough enough} and the policy allows closing;
- * the process must catch up with others; or the timeout expires. Rounds are never skipped: a process that catches up
+ * the process must catch up with others; the timeout expires; or it waits only for {@linkplain Effects#suspected suspected} processes. Rounds are never skipped: a process that catches up
  * executes every round with what it received. It sends nothing in rounds that it leaves at once, unless the algorithm
  * is a waiting one. A round of a <em>waiting</em> algorithm stays open, whatever the reason to close it, until the
  * enforced claim holds. A timeout or a reason to catch up is remembered, and the timer repeats what was sent, since a
@@ -29,7 +30,7 @@ import java.util.Map;
  *
  * <p>A process that has put out its result stays for the others. It is quiet at first: it holds back what it would
  * send, until its timer runs out or it hears from a process that needs it; then it goes on like any other. It leaves
- * when all are done, or after as many quiet timeouts as the policy's linger says. The second way requires the claim
+ * when all are done. It also leaves when the rest are suspected, or after as many quiet timeouts as the policy's linger says. These ways require the claim
  * that all outputs agree, since latecomers are simply told an output.
  *
  * @param <P> the process
@@ -41,7 +42,9 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         RESUME,
         RECEIVED,
         PRESENT,
-        TIMED_OUT
+        TIMED_OUT,
+        SUSPECTED,
+        RECONNECTED
     }
 
     private record Original(int round, Pid sender) {}
@@ -101,6 +104,8 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
                 case RECEIVED -> message(from, round, progress, content);
                 case PRESENT -> presence(from, round, progress);
                 case TIMED_OUT -> expire(round);
+                case SUSPECTED -> settleAnew();
+                case RECONNECTED -> resetBackoff();
             }
         } catch (Throwable thrown) {
             if (!isOthersCode() && !(thrown instanceof RefusedException)) {
@@ -193,6 +198,25 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         }
         at(time);
         on(Trigger.TIMED_OUT, context.self.index(), round, null, null);
+    }
+
+    /** The {@linkplain Effects#suspected suspected} processes have changed. */
+    public void reconsider(long time) {
+        if (isRunning()) {
+            at(time);
+            on(Trigger.SUSPECTED, context.self.index(), current, null, null);
+        }
+    }
+
+    /**
+     * The process hears others again: timeouts are as if none had expired in this instance. A synchronous algorithm
+     * keeps its timeouts, since its safety depends on them.
+     */
+    public void resetTimeouts(long time) {
+        if (isRunning() && context.protocol.spec().synchrony() != Spec.Synchrony.SYNCHRONOUS) {
+            at(time);
+            on(Trigger.RECONNECTED, context.self.index(), current, null, null);
+        }
     }
 
     /** Another process has put out its result. */

@@ -44,6 +44,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private boolean expired;
     /** Whether others may wonder where this process is: its last round ran out of time. */
     private boolean announce;
+    /** How many rounds have closed on suspicion. */
+    private int hastened;
 
     Rounds(ProcessContext<P> context, Effects effects, ProcessHost<P> host) {
         this.context = context;
@@ -76,6 +78,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         expired = false;
         timing.clear();
         announce = false;
+        hastened = 0;
         running = null;
         status = Status.NEW;
     }
@@ -269,17 +272,39 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
-    private boolean areAllDone() {
-        return context.script == null && others.areAllDone();
-    }
-
     /** Whether that was the last one, so that this machine has ended. */
     boolean markDone(int from) {
-        if (others.markDone(from) && afterwards.hasBegun() && areAllDone()) {
+        return others.markDone(from) && afterwards.hasBegun() && leaveIfUnneeded();
+    }
+
+    /** Ends a machine that has its result, unless somebody may need it. Returns whether it has ended. */
+    private boolean leaveIfUnneeded() {
+        if (context.script == null && others.areAllDone()) {
             end(End.ALL_DONE);
             return true;
         }
+        PidSet suspected = effects.suspected();
+        if (context.tells
+                && context.suspicion.applies(suspected)
+                && context.suspicion.areOthersDone(suspected, others)) {
+            end(End.LINGERED);
+            return true;
+        }
         return false;
+    }
+
+    /** Other processes are suspected than before. */
+    void settleAnew() {
+        if (context.suspicion.applies(effects.suspected()) && !(afterwards.hasBegun() && leaveIfUnneeded())) {
+            settle();
+        }
+    }
+
+    void resetBackoff() {
+        if (timing.hasExpired()) {
+            timing.clear();
+            arm();
+        }
     }
 
     private void open() {
@@ -319,14 +344,20 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         int quickLeft = context.quick;
         while (status == Status.RUNNING) {
             Cause cause = reasonToClose();
-            if (cause == null) {
+            boolean hasty = cause == null && waitsInVain();
+            if (cause == null && !hasty) {
                 break;
             }
             if (left-- == 0 || cause == Cause.ENOUGH && quickLeft-- == 0) {
                 context.counters.throttled++;
                 break;
             }
-            close(cause);
+            if (hasty) {
+                hastened++;
+                context.hastened++;
+                quickLeft = context.quick;
+            }
+            close(hasty ? Cause.ENOUGH : cause);
             if (status == Status.RUNNING) {
                 open();
             }
@@ -354,6 +385,20 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return Cause.CATCH_UP;
         }
         return expired ? Cause.TIMEOUT : null;
+    }
+
+    /** Whether the round may close since it waits only for suspected processes. */
+    private boolean waitsInVain() {
+        PidSet suspected = effects.suspected();
+        Suspicion suspicion = context.suspicion;
+        if (!suspicion.applies(suspected) || hastened >= suspicion.budget || afterwards.isQuiet()) {
+            return false;
+        }
+        running = "enough";
+        boolean vain = suspicion.awaitsOnlySuspects(suspected, others, current)
+                || suspicion.lacksCoordinator(suspected, host.process(), inbox, outbound);
+        running = null;
+        return vain;
     }
 
     private void close(Cause cause) {
@@ -385,9 +430,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (present) {
             afterwards.begin(context.script == null ? others.lastWorking() : Integer.MAX_VALUE);
             effects.output(round, output.get());
-            if (areAllDone()) {
-                end(End.ALL_DONE);
-            }
+            leaveIfUnneeded();
         }
     }
 

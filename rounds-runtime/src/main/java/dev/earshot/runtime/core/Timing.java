@@ -28,6 +28,11 @@ final class Timing {
         asking = false;
     }
 
+    /** Whether a timer has run out since {@link #clear}. */
+    boolean hasExpired() {
+        return expired > 0;
+    }
+
     boolean isAsking() {
         return asking;
     }

@@ -37,7 +37,7 @@ interface Environment<P extends RoundProcess<?, ?>> {
 
     default void tick(MemberMachine<P> member, long now) {
         member.expireTimers(now);
-        member.sendNotices(now);
+        member.endTick(now);
     }
 
     /** The time of the next tick, given that of the machine's next timer or notice. */

@@ -113,7 +113,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
             }
             member.expireTimers(now);
         }
-        member.sendNotices(now);
+        member.endTick(now);
     }
 
     private void handleNext(MemberMachine<P> member) {

@@ -3,8 +3,6 @@ package dev.earshot.runtime.member;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
-import dev.earshot.specs.Pid;
-import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +25,6 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final PastResults archive;
     private final LiveInstance.Table<P> live = new LiveInstance.Table<>();
     private UsedNumbers used = new UsedNumbers();
-    private PidSet suspected = PidSet.empty();
 
     LiveInstances(
             ProcessContext<P> context,
@@ -99,13 +96,11 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         return seed + number * 0x9e3779b97f4a7c15L;
     }
 
-    void suspect(PidSet silent) {
-        suspected = silent;
-    }
-
-    void trust(int process) {
-        if (suspected.contains(process)) {
-            suspect(suspected.minus(PidSet.of(Pid.of(process))));
+    /** Lets each instance close the rounds that wait only for suspected processes. */
+    void reconsider() {
+        for (LiveInstance<P> it : inOrder()) {
+            turn.of(it).reconsider(turn.clock());
+            reclaimIfEnded(it);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.Objects;
@@ -40,6 +41,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final Environment<P> environment;
 
     private boolean up = true;
+    /** Since when the instances have not seen who is suspected. */
+    private long reconsiderAt = Long.MAX_VALUE;
 
     /**
      * The ports and limits of a machine. A machine has simulated faults only after {@link #faults}, {@link #syncTime}
@@ -233,7 +236,9 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     public void receive(int from, Batch batch, long now) {
         turn.at(now);
         if (up) {
-            live.trust(from);
+            if (turn.suspected().contains(from)) {
+                suspect(turn.suspected().without(Pid.of(from)), now);
+            }
             environment.receive(this, from, batch, now);
         }
         outbox.reuse(batch);
@@ -245,12 +250,17 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     /**
      * Says which processes have long been silent. Rounds stop waiting for them, if the algorithm allows any heard-of
-     * sets. A process stays suspected until the next call, or until a batch of it comes. A wrong suspicion costs time,
+     * sets. A process stays suspected until the next call, a batch from it, or a crash here. A wrong suspicion costs time,
      * never safety. Rounds close at the next {@link #tick}.
      */
     public void suspect(PidSet silent, long now) {
         turn.at(now);
-        live.suspect(silent);
+        if (up && !silent.equals(turn.suspected())) {
+            turn.suspect(silent);
+            if (!silent.isEmpty() && live.size() > 0) {
+                reconsiderAt = Math.min(reconsiderAt, now);
+            }
+        }
     }
 
     /** Handles the starts, messages, timers and notices that are due. */
@@ -275,7 +285,12 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         }
     }
 
-    void sendNotices(long now) {
+    /** Acts on new suspicions, and sends the notices that are due. */
+    void endTick(long now) {
+        if (reconsiderAt != Long.MAX_VALUE) {
+            reconsiderAt = Long.MAX_VALUE;
+            live.reconsider();
+        }
         while (done.noticeDue() <= now) {
             turn.tellDone(done.nextNotice());
         }
@@ -295,7 +310,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     /** The time of the next {@link #tick}, or {@link Long#MAX_VALUE}. */
     public long nextTick() {
-        return environment.nextTick(Math.min(deadlines.next(), done.noticeDue()));
+        return environment.nextTick(Math.min(reconsiderAt, Math.min(deadlines.next(), done.noticeDue())));
     }
 
     /** The number of messages and outcomes that wait for {@link #flush}. */
@@ -321,6 +336,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     /** The process stops at once and forgets everything, results that it has not told included. */
     public void crash() {
         up = false;
+        turn.suspect(PidSet.empty());
+        reconsiderAt = Long.MAX_VALUE;
         outcomes.loseResults();
         live.crash();
         router.clear();

@@ -7,6 +7,7 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.function.LongUnaryOperator;
 
@@ -25,6 +26,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private long now;
     private long clock;
     private boolean unsynced;
+    private PidSet suspected = PidSet.empty();
 
     /** @param noticeDue from the time of a result to that of its notice */
     Turn(
@@ -92,6 +94,15 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
                 outbox.post(q, kind, number, round, payload, now);
             }
         }
+    }
+
+    void suspect(PidSet silent) {
+        suspected = silent;
+    }
+
+    @Override
+    public PidSet suspected() {
+        return suspected;
     }
 
     @Override
