@@ -1,6 +1,7 @@
 package dev.earshot.runtime.member;
 
 import java.util.Arrays;
+import java.util.Objects;
 
 /** Messages of one process to another, of any instances and rounds, sent together. */
 public final class Batch {
@@ -110,6 +111,13 @@ public final class Batch {
     /** The number of messages. */
     public int size() {
         return size;
+    }
+
+    /**
+     * The instance of the message with this index.
+     */
+    public long instance(int i) {
+        return instances[Objects.checkIndex(i, size)];
     }
 
     /** Keeps the first messages and drops the rest. */

@@ -29,7 +29,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     LiveInstances(
             ProcessContext<P> context,
             int mostLive,
-            int archived,
+            PastResults archive,
             long seed,
             Turn<P> turn,
             Deadlines<P> deadlines,
@@ -43,7 +43,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         this.done = done;
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
-        this.archive = new PastResults(archived);
+        this.archive = archive;
     }
 
     /** Returns null if the instance is not live. */
@@ -96,9 +96,16 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         return seed + number * 0x9e3779b97f4a7c15L;
     }
 
-    /** Lets each instance close the rounds that wait only for suspected processes. */
-    void reconsider() {
+    /**
+     * Lets each instance close the rounds that wait only for suspected processes.
+     *
+     * @param reconnected whether the process has been cut off, so that its timeouts have grown for no good reason
+     */
+    void reconsider(boolean reconnected) {
         for (LiveInstance<P> it : inOrder()) {
+            if (reconnected) {
+                turn.of(it).resetTimeouts(turn.clock());
+            }
             turn.of(it).reconsider(turn.clock());
             reclaimIfEnded(it);
         }

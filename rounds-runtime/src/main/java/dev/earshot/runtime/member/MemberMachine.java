@@ -43,6 +43,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private boolean up = true;
     /** Since when the instances have not seen who is suspected. */
     private long reconsiderAt = Long.MAX_VALUE;
+    /** Whether the process has regained a majority since then. */
+    private boolean reconnected;
 
     /**
      * The ports and limits of a machine. A machine has simulated faults only after {@link #faults}, {@link #syncTime}
@@ -145,6 +147,10 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             return new MemberMachine<>(this);
         }
 
+        private PastResults archive() {
+            return overseen ? new PastResults.ByNumber(archived) : new PastResults.ByAge(archived);
+        }
+
         private Environment<P> environment() {
             if (faults == null && syncNanos == 0 && !overseen) {
                 return new Environment<>() {};
@@ -169,7 +175,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         this.outcomes = new Outcomes<>(self());
         this.turn = new Turn<>(context, environment, outbox, deadlines, done, outcomes, ports.journal, ports.noticeDue);
         this.live = new LiveInstances<>(
-                context, ports.mostLive, ports.archived, ports.seed, turn, deadlines, done, outcomes);
+                context, ports.mostLive, ports.archive(), ports.seed, turn, deadlines, done, outcomes);
         Joining<P> joining = ports.joining;
         this.router = new MessageRouter<>(
                 context,
@@ -251,13 +257,16 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     /**
      * Says which processes have long been silent. Rounds stop waiting for them, if the algorithm allows any heard-of
      * sets. A process stays suspected until the next call, a batch from it, or a crash here. A wrong suspicion costs time,
-     * never safety. Rounds close at the next {@link #tick}.
+     * never safety. A process that suspected half of the group or more, and then fewer, begins its back-off anew.
+     * Running instances notice at the next {@link #tick}.
      */
     public void suspect(PidSet silent, long now) {
         turn.at(now);
         if (up && !silent.equals(turn.suspected())) {
+            boolean back = context.isCutOff(turn.suspected()) && !context.isCutOff(silent);
             turn.suspect(silent);
-            if (!silent.isEmpty() && live.size() > 0) {
+            if (live.size() > 0 && (back || !silent.isEmpty())) {
+                reconnected |= back;
                 reconsiderAt = Math.min(reconsiderAt, now);
             }
         }
@@ -289,7 +298,8 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     void endTick(long now) {
         if (reconsiderAt != Long.MAX_VALUE) {
             reconsiderAt = Long.MAX_VALUE;
-            live.reconsider();
+            live.reconsider(reconnected);
+            reconnected = false;
         }
         while (done.noticeDue() <= now) {
             turn.tellDone(done.nextNotice());
@@ -338,6 +348,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         up = false;
         turn.suspect(PidSet.empty());
         reconsiderAt = Long.MAX_VALUE;
+        reconnected = false;
         outcomes.loseResults();
         live.crash();
         router.clear();
@@ -358,6 +369,12 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     public void bar(long lastNumber) {
         live.used().addUpTo(lastNumber);
         router.handOver(Long.MIN_VALUE, lastNumber);
+    }
+
+    /** No instance from first to last, inclusive, starts here from now on. */
+    public void bar(long first, long last) {
+        live.used().add(first, last);
+        router.handOver(first, last);
     }
 
     /** Whether the instance has started here, or never will. */

@@ -2,43 +2,96 @@ package dev.earshot.runtime.member;
 
 import java.util.Arrays;
 import java.util.Map;
+import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongArrayQueue;
 
-/**
- * The latest results, kept for latecomers. A result's place is its instance number modulo the capacity. This suits
- * rising numbers.
- */
-final class PastResults {
-    private final long[] numbers;
-    private final Object[] results;
+/** The latest results, kept for latecomers. */
+sealed interface PastResults {
+    /** Ignores a result that is null. */
+    void put(long number, Object result);
 
-    PastResults(int capacity) {
-        numbers = new long[Integer.highestOneBit(Math.max(1, capacity))];
-        results = new Object[numbers.length];
-    }
+    /** The result of the instance; null if it is not known any more, or there was none. */
+    Object get(long number);
 
-    void put(long number, Object result) {
-        int place = (int) number & numbers.length - 1;
-        if (result != null && (results[place] == null || number >= numbers[place])) {
-            numbers[place] = number;
-            results[place] = result;
+    void clear();
+
+    /** Adds all that are known. */
+    void addTo(Map<Long, Object> all);
+
+    /** Keeps those that were put last, whatever their numbers. */
+    final class ByAge implements PastResults {
+        private final int capacity;
+        private final Long2ObjectHashMap<Object> results = new Long2ObjectHashMap<>();
+        private final LongArrayQueue order = new LongArrayQueue();
+
+        ByAge(int capacity) {
+            this.capacity = Math.max(1, capacity);
+        }
+
+        @Override
+        public void put(long number, Object result) {
+            // the queue cannot hold the lowest long, which is used from the start
+            if (result != null && number != order.nullValue() && results.put(number, result) == null) {
+                order.addLong(number);
+                if (order.size() > capacity) {
+                    results.remove(order.pollLong());
+                }
+            }
+        }
+
+        @Override
+        public Object get(long number) {
+            return results.get(number);
+        }
+
+        @Override
+        public void clear() {
+            results.clear();
+            order.clear();
+        }
+
+        @Override
+        public void addTo(Map<Long, Object> all) {
+            results.forEach(all::put);
         }
     }
 
-    /** The result of the instance; null if it is not known any more, or there was none. */
-    Object get(long number) {
-        int place = (int) number & numbers.length - 1;
-        return numbers[place] == number ? results[place] : null;
-    }
+    /** A result's place is its instance number modulo the capacity. This is faster, and suits only rising numbers. */
+    final class ByNumber implements PastResults {
+        private final long[] numbers;
+        private final Object[] results;
 
-    void clear() {
-        Arrays.fill(results, null);
-    }
+        ByNumber(int capacity) {
+            numbers = new long[Integer.highestOneBit(Math.max(1, capacity))];
+            results = new Object[numbers.length];
+        }
 
-    /** Adds all that are known. */
-    void addTo(Map<Long, Object> all) {
-        for (int i = 0; i < numbers.length; i++) {
-            if (results[i] != null) {
-                all.put(numbers[i], results[i]);
+        @Override
+        public void put(long number, Object result) {
+            int place = (int) number & numbers.length - 1;
+            if (result != null && (results[place] == null || number >= numbers[place])) {
+                numbers[place] = number;
+                results[place] = result;
+            }
+        }
+
+        @Override
+        public Object get(long number) {
+            int place = (int) number & numbers.length - 1;
+            return numbers[place] == number ? results[place] : null;
+        }
+
+        @Override
+        public void clear() {
+            Arrays.fill(results, null);
+        }
+
+        @Override
+        public void addTo(Map<Long, Object> all) {
+            for (int i = 0; i < numbers.length; i++) {
+                if (results[i] != null) {
+                    all.put(numbers[i], results[i]);
+                }
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * The instance numbers that must not start again: all up to the highest, except for some gaps. The lowest gap closes
@@ -45,6 +46,38 @@ public final class UsedNumbers {
             leave(gap.getKey(), number - 1);
             leave(number + 1, gap.getValue());
         }
+    }
+
+    /** Uses the numbers from first to last, inclusive; none if last is below first. */
+    public void add(long first, long last) {
+        if (first <= last) {
+            Map.Entry<Long, Long> below = gapOf(first);
+            Map.Entry<Long, Long> above = gapOf(last);
+            gaps.subMap(first, true, last, true).clear();
+            if (below != null && below.getKey() < first) {
+                leave(below.getKey(), first - 1);
+            }
+            if (above != null && last < above.getValue()) {
+                leave(last + 1, above.getValue());
+            }
+            if (first > highest) {
+                leave(highest + 1, first - 1);
+            }
+            highest = Math.max(highest, last);
+        }
+    }
+
+    /**
+     * Gives the first and the last number of each range of used numbers, in ascending order. The lowest range begins at
+     * {@link Long#MIN_VALUE}, which counts as used.
+     */
+    public void forEachRange(BiConsumer<Long, Long> range) {
+        long first = Long.MIN_VALUE;
+        for (Map.Entry<Long, Long> gap : gaps.entrySet()) {
+            range.accept(first, gap.getKey() - 1);
+            first = gap.getValue() + 1;
+        }
+        range.accept(first, highest);
     }
 
     private void leave(long first, long last) {

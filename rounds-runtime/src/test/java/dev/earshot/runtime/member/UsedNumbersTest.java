@@ -22,6 +22,10 @@ class UsedNumbersTest {
                 if (random.nextInt(40) == 0) {
                     used.addUpTo(number);
                     twin.set(0, number + 1);
+                } else if (random.nextInt(8) == 0) {
+                    int length = random.nextInt(9);
+                    used.add(number, number + length - 1);
+                    twin.set(number, number + length);
                 } else {
                     used.add(number);
                     twin.set(number);
@@ -34,6 +38,13 @@ class UsedNumbersTest {
             assertThat(IntStream.range(0, 70).filter(read::contains).toArray())
                     .as("seed %d", seed)
                     .isEqualTo(twin.stream().toArray());
+            BitSet ranges = new BitSet();
+            read.forEachRange((first, last) -> {
+                if (last >= 0) {
+                    ranges.set(first.intValue(), last.intValue() + 1);
+                }
+            });
+            assertThat(ranges).as("seed %d", seed).isEqualTo(twin);
         }
     }
 
