@@ -75,4 +75,9 @@ interface Environment<P extends RoundProcess<?, ?>> {
 
     /** Drops all that is held. */
     default void crash(MemberMachine<P> member) {}
+
+    /** The number of posted messages that are not in the outbox yet. */
+    default int unsent() {
+        return 0;
+    }
 }

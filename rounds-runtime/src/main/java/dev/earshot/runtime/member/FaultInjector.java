@@ -4,7 +4,10 @@ import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,15 +23,25 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
     private record Start<P extends RoundProcess<?, ?>>(
             long at, long number, @Nullable Object input, Instance<P> instance) {}
 
+    private record Post(
+            MemberOutbox outbox,
+            int to,
+            byte kind,
+            long number,
+            int round,
+            @Nullable Object payload) {}
+
     private final Faults.Sender faults;
     private final int roundsPerPhase;
     private final double rate;
     private final long skew;
     private final long computing;
-    private final long syncNanos;
+    private final @Nullable LongSupplier syncNanos;
     private final boolean overseen;
     private final InFlight delayed = new InFlight();
     private final Deque<Start<P>> toStart = new ArrayDeque<>();
+    /** Messages that wait for a sync. The network decides their fate when they leave. */
+    private final List<Post> unsent = new ArrayList<>();
 
     /** The process handles nothing before this time. */
     private long busyUntil = Long.MIN_VALUE;
@@ -36,9 +49,11 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
     private boolean computes;
     /** When the current sync ends; at most {@link #busyUntil}, unless there is none. */
     private long syncedAt = NEVER;
+    /** When the last sync ended. */
+    private long released = Long.MIN_VALUE;
 
     /** See {@link MemberMachine.Builder#syncTime} and {@link MemberMachine.Builder#overseen}. */
-    FaultInjector(Faults.Sender faults, int roundsPerPhase, long syncNanos, boolean overseen) {
+    FaultInjector(Faults.Sender faults, int roundsPerPhase, @Nullable LongSupplier syncNanos, boolean overseen) {
         this.faults = faults;
         this.roundsPerPhase = roundsPerPhase;
         this.rate = faults.rate();
@@ -96,7 +111,8 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
     public void tick(MemberMachine<P> member, long now) {
         if (isSyncing() && syncedAt <= now) {
             syncedAt = NEVER;
-            member.syncAndRelease();
+            released = now;
+            release(member, now);
         }
         if (now < busyUntil) {
             return;
@@ -160,9 +176,19 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
         if (overseen && kind == Batch.GONE) {
             return false;
         }
+        if (syncNanos == null) {
+            send(outbox, to, kind, number, round, payload, now);
+        } else {
+            unsent.add(new Post(outbox, to, kind, number, round, payload));
+        }
+        return true;
+    }
+
+    private void send(
+            MemberOutbox outbox, int to, byte kind, long number, int round, @Nullable Object payload, long now) {
         if (faults.isFaultless()) {
             outbox.to(to).add(kind, number, round, payload);
-            return true;
+            return;
         }
         int phase = kind < Batch.DONE ? round / roundsPerPhase : -1;
         int copies = faults.repeats() ? 2 : 1;
@@ -172,20 +198,35 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
                 outbox.to(to).addDelayed(kind, number, round, payload, fate);
             }
         }
-        return true;
+    }
+
+    @Override
+    public int unsent() {
+        return unsent.size();
     }
 
     @Override
     public void flush(MemberMachine<P> member, long now) {
-        if (isSyncing()) {
+        // what came during one sync shares the next, also if it takes time to handle
+        if (isSyncing() || (computes && delayed.next() <= released)) {
             return;
         }
-        if (syncNanos > 0 && member.hasUnsynced()) {
-            syncedAt = now + syncNanos;
-            busyUntil = Math.max(busyUntil, now) + syncNanos;
+        long nanos = syncNanos != null && member.hasUnsynced() ? syncNanos.getAsLong() : 0;
+        if (nanos > 0) {
+            syncedAt = now + nanos;
+            busyUntil = Math.max(busyUntil, now) + nanos;
         } else {
-            member.syncAndRelease();
+            release(member, now);
         }
+    }
+
+    private void release(MemberMachine<P> member, long now) {
+        for (int i = 0; i < unsent.size(); i++) {
+            Post post = unsent.get(i);
+            send(post.outbox(), post.to(), post.kind(), post.number(), post.round(), post.payload(), now);
+        }
+        unsent.clear();
+        member.syncAndRelease();
     }
 
     @Override
@@ -219,6 +260,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
     @Override
     public void crash(MemberMachine<P> member) {
         delayed.clear();
+        unsent.clear();
         toStart.forEach(start -> member.neverStarted(start.instance(), End.DOWN));
         toStart.clear();
         busyUntil = Long.MIN_VALUE;

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -64,7 +65,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         private LongUnaryOperator noticeDue = now -> now + 1_000_000;
 
         private Faults.Sender faults;
-        private long syncNanos;
+        private LongSupplier syncNanos;
         private boolean overseen;
 
         private Builder(ProcessContext<P> context, Transport transport) {
@@ -128,7 +129,12 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
             if (nanos < 0) {
                 throw new IllegalArgumentException("a sync of " + nanos + " ns; it takes 0 ns or more");
             }
-            syncNanos = nanos;
+            return syncTime(() -> nanos);
+        }
+
+        /** The same with a time that is drawn when a sync begins, in nanoseconds. */
+        public Builder<P> syncTime(LongSupplier nanos) {
+            syncNanos = Objects.requireNonNull(nanos, "nanos");
             return this;
         }
 
@@ -152,7 +158,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         }
 
         private Environment<P> environment() {
-            if (faults == null && syncNanos == 0 && !overseen) {
+            if (faults == null && syncNanos == null && !overseen) {
                 return new Environment<>() {};
             }
             return new FaultInjector<>(
@@ -325,7 +331,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     /** The number of messages and outcomes that wait for {@link #flush}. */
     public int gathered() {
-        return environment.isSyncing() ? 0 : outbox.gathered() + outcomes.size();
+        return environment.isSyncing() ? 0 : environment.unsent() + outbox.gathered() + outcomes.size();
     }
 
     /** Keeps the state, then tells the outcomes, then sends the messages. */

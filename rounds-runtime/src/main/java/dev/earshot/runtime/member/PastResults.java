@@ -58,16 +58,25 @@ sealed interface PastResults {
 
     /** A result's place is its instance number modulo the capacity. This is faster, and suits only rising numbers. */
     final class ByNumber implements PastResults {
-        private final long[] numbers;
-        private final Object[] results;
+        private final int capacity;
+        /** They grow to the capacity at the second result, since most simulations have one instance. */
+        private long[] numbers = new long[1];
+
+        private Object[] results = new Object[1];
 
         ByNumber(int capacity) {
-            numbers = new long[Integer.highestOneBit(Math.max(1, capacity))];
-            results = new Object[numbers.length];
+            this.capacity = Integer.highestOneBit(Math.max(1, capacity));
         }
 
         @Override
         public void put(long number, Object result) {
+            if (numbers.length < capacity && results[0] != null && numbers[0] != number) {
+                long firstNumber = numbers[0];
+                Object first = results[0];
+                numbers = new long[capacity];
+                results = new Object[capacity];
+                put(firstNumber, first);
+            }
             int place = (int) number & numbers.length - 1;
             if (result != null && (results[place] == null || number >= numbers[place])) {
                 numbers[place] = number;
