@@ -3,9 +3,10 @@ package dev.earshot.runtime.akka.cluster;
 import akka.actor.Address;
 import akka.actor.AllDeadLetters;
 import akka.actor.BootstrapSetup;
+import akka.actor.ExtendedActorSystem;
+import akka.actor.PoisonPill;
 import akka.actor.setup.ActorSystemSetup;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.MailboxSelector;
@@ -23,32 +24,45 @@ import dev.earshot.runtime.tls.Tls;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Connection;
 import dev.earshot.runtime.wire.Endpoint;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Carries frames over Artery TCP between the nodes of an Akka Cluster. They go to the addresses in the file, whether or
  * not the cluster considers a node up or reachable. The cluster's view is only a {@linkplain #hint hint} for operators.
+ *
+ * <p>If a peer is silent, the carrier looks its name up again and connects anew.
  */
 public final class ClusterCarrier implements Carrier {
     private static final String SYSTEM = "earshot";
-    private static final String GATE = "earshot-frames";
+    private static final String DISPATCHER = "akka.remote.default-remote-dispatcher";
 
     private final GroupConfig group;
     private final Endpoint own;
     private final Optional<Tls> tls;
     private final AtomicLong dropped = new AtomicLong();
-    private final List<ActorRef<byte[]>> gates = new ArrayList<>();
+    private final Consumer<String> notices;
+    private List<Link> links = List.of();
+    private akka.actor.ActorRef healer;
     private ActorSystem<?> system;
     private boolean owned;
 
     /** For the process with this name, with what {@link GroupConfig#tls} gives for it. Nothing is started yet. */
     public ClusterCarrier(GroupConfig group, String process, Optional<Tls> tls) {
+        this(group, process, tls, notice -> MemberLog.info(process + " " + notice));
+    }
+
+    /**
+     * The same, with notices for the caller, such as that a peer's name does not resolve.
+     *
+     * @param notices takes sentences whose subject is the process, from any thread
+     */
+    public ClusterCarrier(GroupConfig group, String process, Optional<Tls> tls, Consumer<String> notices) {
         if (group.keys().isPresent() != tls.isPresent()) {
             throw new IllegalArgumentException(
                     "a carrier has TLS exactly if its group has; give what GroupConfig.tls gives");
@@ -56,6 +70,7 @@ public final class ClusterCarrier implements Carrier {
         this.group = group;
         this.own = group.members().get(group.indexOf(process));
         this.tls = tls;
+        this.notices = notices;
     }
 
     /**
@@ -106,7 +121,7 @@ public final class ClusterCarrier implements Carrier {
         return member.host().contains(":") ? "[" + member.host() + "]" : member.host();
     }
 
-    private static Address address(Endpoint member) {
+    static Address address(Endpoint member) {
         return new Address("akka", SYSTEM, host(member), member.port());
     }
 
@@ -118,14 +133,12 @@ public final class ClusterCarrier implements Carrier {
         }
         system.systemActorOf(
                 passing(byte[].class, frames),
-                GATE,
-                MailboxSelector.bounded(1024).withDispatcherFromConfig("akka.remote.default-remote-dispatcher"));
+                Link.GATE,
+                MailboxSelector.bounded(1024).withDispatcherFromConfig(DISPATCHER));
         ActorRef<AllDeadLetters> counter =
                 system.systemActorOf(passing(AllDeadLetters.class, this::count), "earshot-dropped", Props.empty());
         system.eventStream().tell(new EventStream.Subscribe<>(AllDeadLetters.class, counter));
-        for (Endpoint member : group.members()) {
-            gates.add(ActorRefResolver.get(system).resolveActorRef(address(member) + "/system/" + GATE));
-        }
+        link(failed);
         Cluster.get(system)
                 .manager()
                 .tell(new JoinSeedNodes(
@@ -133,6 +146,22 @@ public final class ClusterCarrier implements Carrier {
         system.getWhenTerminated()
                 .thenRun(() -> failed.accept(
                         new RefusedException("the actor system of the member has terminated; start the member again")));
+    }
+
+    private void link(Consumer<RuntimeException> failed) {
+        ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
+        Artery artery = new Artery(classic);
+        links = IntStream.range(0, group.n())
+                .mapToObj(p -> new Link("p" + p, group.members().get(p), artery))
+                .toList();
+        Link self = links.get(group.members().indexOf(own));
+        List<Link> others = links.stream().filter(link -> link != self).toList();
+        Locator locator = new Locator(own, artery, notices, failed);
+        others.forEach(locator::adopt);
+        healer = classic.systemActorOf(
+                akka.actor.Props.create(Healer.class, () -> new Healer(self, others, artery, locator, tls))
+                        .withDispatcher(DISPATCHER),
+                Healer.NAME);
     }
 
     private void count(AllDeadLetters letter) {
@@ -154,7 +183,7 @@ public final class ClusterCarrier implements Carrier {
 
     @Override
     public void send(int to, byte[] frame) {
-        gates.get(to).tell(frame);
+        links.get(to).send(frame);
     }
 
     @Override
@@ -177,6 +206,9 @@ public final class ClusterCarrier implements Carrier {
 
     @Override
     public void close() {
+        if (healer != null) {
+            healer.tell(PoisonPill.getInstance(), akka.actor.ActorRef.noSender());
+        }
         if (owned) {
             system.terminate();
             system.getWhenTerminated().toCompletableFuture().join();
