@@ -50,6 +50,12 @@ public abstract class RoundProcess<I, O> {
          * accepts all between too. Earshot does not check that such a mixed group is safe.
          */
         int compatibleFrom() default NONE;
+
+        /**
+         * Whether the fixed runs are executed and compared. Switch them off for code that has side effects, or that
+         * depends on hash order; then only the revision tells versions apart.
+         */
+        boolean compareBehaviour() default true;
     }
 
     int n;

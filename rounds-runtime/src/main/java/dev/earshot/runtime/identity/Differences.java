@@ -25,6 +25,26 @@ final class Differences {
         return all.names().or(all::revisions).or(all::shapes).or(all::behaviour);
     }
 
+    /** What differs between two identities that fit, as a predicate whose subject is the other one. */
+    static Optional<String> note(Identity here, Identity there) {
+        if (here.revision() != there.revision()) {
+            return Optional.of("has revision " + there.revision() + " of the algorithm, not " + here.revision()
+                    + "; they are declared compatible");
+        }
+        if (here.get(Keys.CLASSES).equals(there.get(Keys.CLASSES))) {
+            return Optional.empty();
+        }
+        String compared = "shapes and behaviour are the same";
+        if (!here.isComplete() || !there.isComplete()) {
+            compared = "only names and parameters could be compared";
+        } else if (!here.has(Keys.BEHAVIOUR) || !there.has(Keys.BEHAVIOUR)) {
+            compared = "behaviour is not compared, since "
+                    + shown((here.has(Keys.BEHAVIOUR) ? there : here).get(Keys.NO_BEHAVIOUR));
+        }
+        return Optional.of("has other class files (" + shown(there.get(Keys.CLASSES)) + ", not "
+                + shown(here.get(Keys.CLASSES)) + "); " + compared);
+    }
+
     private Optional<String> names() {
         return name(Keys.GROUP, "the group's name is")
                 .or(() -> name(Keys.N, "n is"))
@@ -81,8 +101,33 @@ final class Differences {
         if (isRevised() || !differs(Keys.BEHAVIOUR)) {
             return Optional.empty();
         }
-        return Optional.of("the algorithm behaves differently here and there; use the same algorithm or, if the two"
-                + " are safe in one group, declare " + compatibleRevision());
+        int place = Behaviour.firstDifference(here.get(Keys.BEHAVIOUR), there.get(Keys.BEHAVIOUR));
+        String advice = differs(Keys.CLASSES)
+                ? "; use the same algorithm or, if the two are safe in one group, declare " + compatibleRevision()
+                : ", although its class files are the same; give it the same constants and settings or, if it depends"
+                        + " on something like hash order, declare @Revision(value = " + here.revision()
+                        + ", compareBehaviour = false)";
+        return Optional.of("the algorithm behaves differently here and there, " + where(place) + advice);
+    }
+
+    private String where(int place) {
+        if (place == 0) {
+            return "first in init";
+        }
+        if (place >= Behaviour.HASHES - 1) {
+            return "after " + (place - 1) + " rounds or more";
+        }
+        String[] rounds = here.get(Keys.ROUNDS).split(Shapes.SEPARATOR, -1);
+        int kind = (place - 1) % rounds.length;
+        return "first in round " + (rounds[kind].isEmpty() ? kind + 1 : shown(rounds[kind]));
+    }
+
+    private static int commonPrefix(String one, String other) {
+        int common = 0;
+        while (common < one.length() && common < other.length() && one.charAt(common) == other.charAt(common)) {
+            common++;
+        }
+        return common;
     }
 
     private String compatibleRevision() {
@@ -100,10 +145,7 @@ final class Differences {
 
     /** Long texts are shown from shortly before their first difference. */
     private static String contrast(String subject, String ours, String theirs) {
-        int common = 0;
-        while (common < ours.length() && common < theirs.length() && ours.charAt(common) == theirs.charAt(common)) {
-            common++;
-        }
+        int common = commonPrefix(ours, theirs);
         int from = common < LONGEST ? 0 : common - LONGEST / 2;
         return subject + " " + quoted(ours, from) + " here and " + quoted(theirs, from) + " there";
     }

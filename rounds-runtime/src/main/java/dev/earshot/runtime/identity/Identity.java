@@ -8,12 +8,13 @@ import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess.Revision;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.types.Scope;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,28 +57,29 @@ public final class Identity {
         MessageCodec.of(protocol, values);
         Codec.ofInputs(protocol, values);
         Map<String, String> entries = OwnerText.entries(OwnerText.of(group, n, groups, protocol, values));
-        declareRevision(protocol.type(), entries);
-        Scope scope = Scope.of(protocol.type(), values);
+        Revision declared = protocol.type().getAnnotation(Revision.class);
+        if (declared != null) {
+            declare(declared, protocol.type(), entries);
+        }
+        FrozenRun.Types types = FrozenRun.Types.of(protocol, values);
+        List<String> names = protocol.fields().names();
         entries.put(
                 Keys.STATE,
-                Shapes.joined(protocol.fields().fields().stream()
-                        .map(field -> field.getName() + ": " + Shapes.stored(scope.field(field)))
-                        .toList()));
-        entries.put(
-                Keys.MESSAGES,
-                Shapes.joined(protocol.rounds().stream()
-                        .map(round -> Shapes.sent(scope.message(round)))
-                        .toList()));
-        entries.put(Keys.INPUT, Shapes.joined(List.of(Shapes.sent(scope.input()))));
-        entries.put(Keys.RESULT, Shapes.joined(List.of(Shapes.stored(scope.output()))));
+                Shapes.joined(IntStream.range(0, names.size())
+                        .mapToObj(i -> names.get(i) + ": "
+                                + Shapes.stored(types.fields().get(i)))));
+        entries.put(Keys.MESSAGES, Shapes.joined(types.messages().stream().map(Shapes::sent)));
+        entries.put(Keys.INPUT, Shapes.joined(Stream.of(Shapes.sent(types.input()))));
+        entries.put(Keys.RESULT, Shapes.joined(Stream.of(Shapes.stored(types.output()))));
+        entries.put(Keys.ROUNDS, Shapes.joined(protocol.rounds().stream().map(Class::getSimpleName)));
+        Map.Entry<String, String> behaviour = declared == null || declared.compareBehaviour()
+                ? Behaviour.of(protocol, n, values, Behaviour.PATIENCE)
+                : Behaviour.unknown("its @Revision says so");
+        entries.put(behaviour.getKey(), behaviour.getValue());
         return new Identity(entries);
     }
 
-    private static void declareRevision(Class<?> type, Map<String, String> entries) {
-        Revision declared = type.getAnnotation(Revision.class);
-        if (declared == null) {
-            return;
-        }
+    private static void declare(Revision declared, Class<?> type, Map<String, String> entries) {
         int from = declared.compatibleFrom() == Revision.NONE ? declared.value() : declared.compatibleFrom();
         if (from < 0 || from > declared.value()) {
             throw new ProtocolException(type.getName() + " has @Revision(value = " + declared.value()
@@ -180,22 +182,11 @@ public final class Identity {
 
     /** What an operator may want to know of another identity that has no {@linkplain #difference difference}. */
     public Optional<String> note(Identity other) {
-        if (revision != other.revision) {
-            return Optional.of("has revision " + other.revision + " of the algorithm, not " + revision
-                    + "; they are declared compatible");
-        }
-        if (get(Keys.CLASSES).equals(other.get(Keys.CLASSES))) {
-            return Optional.empty();
-        }
-        return Optional.of("has other class files (" + Differences.shown(other.get(Keys.CLASSES)) + ", not "
-                + get(Keys.CLASSES) + "); "
-                + (isComplete() && other.isComplete()
-                        ? "shapes and behaviour are the same"
-                        : "only names and parameters could be compared"));
+        return Differences.note(this, other);
     }
 
     /**
-     * Whether it has shapes and behaviour, which one {@linkplain #ofText of a text} lacks. If a journal without them
+     * Whether it has shapes, which one {@linkplain #ofText of a text} lacks. If a journal without them
      * cannot be decoded, the cause may be another shape, and not damage.
      */
     public boolean isComplete() {

@@ -20,6 +20,10 @@ final class Keys {
     static final String RESULT = "result";
     /** The hashes of the frozen runs. Another recipe gets another key, and is stored beside this one. */
     static final String BEHAVIOUR = "behaviour-1";
+    /** Why an identity has no such hashes. */
+    static final String NO_BEHAVIOUR = "no-behaviour";
+    /** The names of the rounds of a phase, for messages only. */
+    static final String ROUNDS = "rounds";
 
     /** Those that every identity has, even one that is only an owner text. */
     static final List<String> REQUIRED =

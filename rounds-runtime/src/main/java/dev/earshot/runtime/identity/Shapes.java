@@ -1,6 +1,7 @@
 package dev.earshot.runtime.identity;
 
 import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.ValueType;
 import java.lang.invoke.MethodType;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Types as texts that say how the codecs lay their values out, and what each position means. Journals store these
@@ -38,7 +40,8 @@ final class Shapes {
 
     /** The shape of a type in a state or a result, where a box can be null and takes a byte more than a primitive. */
     static String stored(ValueType type) {
-        return new Shapes(true).of(type);
+        // a member without a journal may have a state that no codec can write
+        return Place.of(type).expansion().isPresent() ? "unbounded" : new Shapes(true).of(type);
     }
 
     /** The shape of a type in a message or an input, where a box and its primitive are written alike. */
@@ -47,8 +50,8 @@ final class Shapes {
     }
 
     /** The shapes in a row. A hash stands for the end of a very long text. */
-    static String joined(List<String> shapes) {
-        String all = String.join(SEPARATOR, shapes);
+    static String joined(Stream<String> shapes) {
+        String all = shapes.collect(Collectors.joining(SEPARATOR));
         return all.length() <= LONGEST ? all : all.substring(0, LONGEST) + "... " + Digest.of(all);
     }
 
