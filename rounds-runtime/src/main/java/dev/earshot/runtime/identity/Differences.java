@@ -10,6 +10,7 @@ final class Differences {
     private static final String SAME_FILE = "; all members and clients need the group file that the group began with";
     private static final String SAME_LAYOUT =
             "; use the same types in the same order, or start the changed algorithm as a new group";
+    private static final String PERMITS = "; without a permits clause, the compiler chooses the order of sealed cases";
 
     private final Identity here;
     private final Identity there;
@@ -89,7 +90,7 @@ final class Differences {
         }
         String advice = Shapes.differOnlyByRenaming(here.get(key), there.get(key))
                 ? "; if only the name changed, declare " + compatibleRevision()
-                : SAME_LAYOUT;
+                : SAME_LAYOUT + (here.get(key).contains("[") ? PERMITS : "");
         return Optional.of(contrast(
                         subject.apply(i + 1),
                         i < ours.size() ? ours.get(i) : "",

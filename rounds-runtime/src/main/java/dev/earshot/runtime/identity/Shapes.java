@@ -28,7 +28,7 @@ final class Shapes {
     /** Separates the fields of a state, and the messages of a phase. */
     static final String SEPARATOR = "; ";
 
-    private static final int LONGEST = 4000;
+    private static final int LONGEST = 3000;
     private static final Pattern LABEL = Pattern.compile("\\p{javaJavaIdentifierPart}++:");
 
     private final List<ValueType> declared = new ArrayList<>();
