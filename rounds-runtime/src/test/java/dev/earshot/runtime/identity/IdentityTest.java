@@ -24,6 +24,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
+// versions of a type have the same name
+@SuppressWarnings("SameNameButDifferent")
 class IdentityTest {
     private static final String SAME_LAYOUT =
             "; use the same types in the same order, or start the changed algorithm as a new group";
