@@ -61,7 +61,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("dev.earshot.runtime.metrics")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.micrometer..", "com.sun.net.httpserver..");
+            .resideInAnyPackage("io.micrometer..", "io.prometheus..", "com.sun.net.httpserver..");
 
     @ArchTest
     static final ArchRule akka_shows_in_the_public_api_only_where_users_bring_their_system = noMethods()
@@ -146,6 +146,7 @@ class ArchitectureTest {
                     "org.agrona.collections..",
                     "org.bouncycastle..",
                     "io.micrometer..",
+                    "io.prometheus..",
                     "org.yaml.snakeyaml..",
                     "de.siegmar.fastcsv..",
                     "org.apache.commons.statistics..");

@@ -1,10 +1,13 @@
 package dev.earshot.runtime.node;
 
+import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What all members of a group have in common, with everything that is costly to derive from the algorithm. Machines
@@ -19,8 +22,10 @@ public final class Blueprint<P extends RoundProcess<?, ?>> {
     final int n;
     final int groups;
     final Protocol<P> protocol;
-    final Class<?> values;
     final Wire wire;
+    final int version;
+    private final Class<?> values;
+    private @Nullable JournalCodecs codecs;
 
     /**
      * For this many groups of the same n members.
@@ -30,11 +35,39 @@ public final class Blueprint<P extends RoundProcess<?, ?>> {
      * @throws dev.earshot.specs.ProtocolException if inputs, messages or results cannot be written as bytes
      */
     public Blueprint(String name, int n, int groups, Protocol<P> protocol, Class<?> values, boolean delays) {
+        this(Identity.of(name, n, groups, protocol, values), n, groups, protocol, values, delays);
+    }
+
+    /** The same with an identity that is made already. */
+    public Blueprint(Identity identity, int n, int groups, Protocol<P> protocol, Class<?> values, boolean delays) {
         this.n = n;
         this.groups = groups;
         this.protocol = protocol;
+        this.wire = new Wire(identity, n, groups, protocol, values, delays);
         this.values = values;
-        this.wire = new Wire(name, n, groups, protocol, values, delays);
+        this.version = Wire.LATEST;
+    }
+
+    private Blueprint(Blueprint<P> other, int version) {
+        this.n = other.n;
+        this.groups = other.groups;
+        this.protocol = other.protocol;
+        this.wire = other.wire;
+        this.values = other.values;
+        this.version = version;
+    }
+
+    /** The same for members that speak no version of the wire above this one, as those of an earlier release. */
+    public Blueprint<P> speaking(int highest) {
+        return new Blueprint<>(this, highest);
+    }
+
+    /** Made on demand, since a member without a journal may have states that cannot be stored. */
+    JournalCodecs codecs() {
+        if (codecs == null) {
+            codecs = JournalCodecs.of(protocol, values);
+        }
+        return codecs;
     }
 
     /** The binary form of frames, requests and replies. */

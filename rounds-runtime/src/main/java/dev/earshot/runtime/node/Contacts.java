@@ -1,29 +1,56 @@
 package dev.earshot.runtime.node;
 
-import dev.earshot.runtime.wire.Admission;
+import dev.earshot.runtime.wire.Links;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Records when a member last heard from each other one. Only people read this; no round depends on it. */
+/** Records when a member last heard from each other one. Rounds stop waiting for those that are long silent. */
 final class Contacts {
     private static final long SILENT_MILLIS = 5_000;
 
+    /** A process is suspected after this many nanoseconds of silence; on wire 1 it may speak only once a second. */
+    private static final long SUSPECT = 1_000_000_000;
+
+    private static final long SUSPECT_ON_WIRE_1 = 2_500_000_000L;
+
     private final int self;
-    private final Admission admission;
+    private final Links links;
     private final Notices notices;
     private final long[] lastHeard;
+    private PidSet suspected = PidSet.empty();
     private List<String> saidSilent;
 
-    Contacts(int n, int self, Admission admission, Notices notices) {
+    Contacts(int n, int self, Links links, Notices notices) {
         this.self = self;
-        this.admission = admission;
+        this.links = links;
         this.notices = notices;
         this.lastHeard = new long[n];
     }
 
-    void heard(int from, long now) {
+    /** Silence counts from now. */
+    void start(long now) {
+        Arrays.fill(lastHeard, now);
+    }
+
+    /** Returns who is still suspected. */
+    PidSet heard(int from, long now) {
         lastHeard[from] = now;
+        suspected = suspected.without(Pid.of(from));
+        return suspected;
+    }
+
+    /** The processes that have long been silent. */
+    PidSet suspected(long now) {
+        for (int q = 0; q < lastHeard.length; q++) {
+            if (q != self && now - lastHeard[q] > (links.version(q) == 1 ? SUSPECT_ON_WIRE_1 : SUSPECT)) {
+                suspected = suspected.with(Pid.of(q));
+            }
+        }
+        return suspected;
     }
 
     /** -1 if the two have not accepted each other. */
@@ -31,7 +58,7 @@ final class Contacts {
         if (process == self) {
             return 0;
         }
-        return admission.isLinked(process) ? TimeUnit.NANOSECONDS.toMillis(now - lastHeard[process]) : -1;
+        return links.isLinked(process) ? TimeUnit.NANOSECONDS.toMillis(now - lastHeard[process]) : -1;
     }
 
     /** Says whom it hears of, if that has changed. */
@@ -49,7 +76,7 @@ final class Contacts {
         }
         saidSilent = silent;
         String missing = String.join(", ", silent);
-        if (admission.isAdmitted()) {
+        if (links.isAdmitted()) {
             notices.say("hears of " + (heard.isEmpty() ? "nobody" : String.join(", ", heard))
                     + (silent.isEmpty() ? "" : "; not of " + missing));
         } else {

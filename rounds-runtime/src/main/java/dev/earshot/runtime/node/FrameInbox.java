@@ -1,24 +1,26 @@
 package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.codec.MalformedException;
-import dev.earshot.runtime.wire.Admission;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceSet;
+import dev.earshot.runtime.wire.Links;
 import dev.earshot.runtime.wire.Wire;
+import java.util.List;
 
 /** Takes the frames of other members. It checks their senders, and passes their parts on. */
 final class FrameInbox {
     private final int self;
     private final Wire wire;
-    private final Admission admission;
+    private final Links links;
     private final Contacts contacts;
     private final Groups<?> groups;
     private final Notices notices;
     private long unlinked;
 
-    FrameInbox(int self, Wire wire, Admission admission, Contacts contacts, Groups<?> groups, Notices notices) {
+    FrameInbox(int self, Wire wire, Links links, Contacts contacts, Groups<?> groups, Notices notices) {
         this.self = self;
         this.wire = wire;
-        this.admission = admission;
+        this.links = links;
         this.contacts = contacts;
         this.groups = groups;
         this.notices = notices;
@@ -27,38 +29,52 @@ final class FrameInbox {
     void read(byte[] bytes, long now) {
         Frame frame;
         try {
-            frame = wire.read(bytes, admission::proves);
+            frame = wire.read(bytes, links::proves);
         } catch (MalformedException e) {
             notices.refuse("a frame: " + e.getMessage());
             return;
         }
-        if (admission.proves(frame.from(), frame.token())) {
-            contacts.heard(frame.from(), now);
+        List<Frame.Part> parts = frame.parts();
+        Frame.Part first = parts.isEmpty() ? null : parts.get(0);
+        if (first instanceof Frame.Hello hello) {
+            hello(frame, hello, now);
+        } else if (links.proves(frame.from(), frame.token())
+                && links.listensTo(frame.from(), first instanceof Frame.Stamp stamp ? stamp : null)
+                && links.isLinked(frame.from())) {
+            groups.suspect(contacts.heard(frame.from(), now));
+            parts.forEach(part -> pass(frame.from(), part));
+        } else if (parts.stream().anyMatch(part -> !(part instanceof Frame.Stamp))) {
+            unlinked++;
         }
-        for (Frame.Part part : frame.parts()) {
-            if (part instanceof Frame.Hello hello) {
-                hello(frame, hello, now);
-            } else if (!admission.isLinked(frame.from())) {
-                unlinked++;
-            } else if (part instanceof Frame.Messages messages) {
-                groups.receive(frame.from(), messages);
-            } else if (part instanceof Frame.Input input && input.process() == self) {
-                groups.propose(input.group(), input.instance(), input.value(), null);
-            }
+    }
+
+    private void pass(int from, Frame.Part part) {
+        if (part instanceof Frame.Messages messages) {
+            groups.receive(from, messages);
+        } else if (part instanceof Frame.Input input && input.process() == self) {
+            groups.propose(input.group(), input.instance(), input.value(), null);
         }
     }
 
     private void hello(Frame frame, Frame.Hello hello, long now) {
-        admission.hello(frame.from(), frame.token(), hello, groups.highest());
-        if (admission.isAdmitted() && !groups.isAdmitted()) {
-            notices.say(
-                    admission.floor() == 0
-                            ? "is admitted"
-                            : "is admitted as a new process: it takes no part in instances up to " + admission.floor()
-                                    + ", in which it may have voted");
-            groups.admit(admission.floor());
+        Frame.Trailer trailer =
+                frame.parts().size() > 1 ? (Frame.Trailer) frame.parts().get(1) : null;
+        boolean wasLinked = links.isLinked(frame.from());
+        if (links.hello(frame.from(), frame.token(), hello, trailer, groups.heard())) {
+            groups.suspect(contacts.heard(frame.from(), now));
         }
-        contacts.report(now);
+        if (links.isAdmitted() && !groups.isAdmitted()) {
+            InstanceSet barred = links.barred();
+            notices.say(
+                    barred.runs() == 0
+                            ? "is admitted"
+                            : "is admitted as a new process: it takes no part in instances " + barred
+                                    + ", in which it may have voted");
+            groups.admit(barred);
+        }
+        if (links.isLinked(frame.from()) && !wasLinked) {
+            contacts.report(now);
+        }
     }
 
     long dropped() {

@@ -2,46 +2,51 @@ package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.member.Batch;
-import dev.earshot.runtime.wire.Admission;
 import dev.earshot.runtime.wire.Carrier;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.Links;
 import dev.earshot.runtime.wire.Wire;
+import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** Packs the messages of all groups into as few frames as possible. */
 final class FrameOutbox {
     private final int self;
     private final Wire wire;
-    private final Admission admission;
+    private final Links links;
     private final Ports ports;
     private final Notices notices;
-    private final ByteWriter[] frames;
+    /** The parts for each process. The header is written last, since it tells how far the journal has come. */
+    private final ByteWriter[] bodies;
+
+    private final ByteWriter scratch = new ByteWriter();
+    /** Whether a frame has gone to the process since the last heartbeat. */
+    private final boolean[] served;
+
     private long dropped;
 
-    FrameOutbox(int n, int self, Wire wire, Admission admission, Ports ports, Notices notices) {
+    FrameOutbox(int n, int self, Wire wire, Links links, Ports ports, Notices notices) {
         this.self = self;
         this.wire = wire;
-        this.admission = admission;
+        this.links = links;
         this.ports = ports;
         this.notices = notices;
-        this.frames = Stream.generate(ByteWriter::new).limit(n).toArray(ByteWriter[]::new);
+        this.bodies = Stream.generate(ByteWriter::new).limit(n).toArray(ByteWriter[]::new);
+        this.served = new boolean[n];
     }
 
     /** Adds a part that may leave at once. */
     void add(int to, Frame.Part part) {
-        if (!admission.isLinked(to)) {
+        if (!links.isLinked(to)) {
             dropped++;
             return;
         }
-        ByteWriter out = frames[to];
+        ByteWriter out = bodies[to];
         int before = out.size();
-        if (before == 0) {
-            Wire.writeHeader(self, admission.token(to), out);
-        }
         String obstacle;
         try {
             wire.write(part, out);
-            if (out.size() <= Carrier.LARGEST) {
+            if (out.size() <= Carrier.LARGEST - Wire.LARGEST_HEADER) {
                 return;
             }
             obstacle = "it has more than " + Carrier.LARGEST + " bytes";
@@ -50,7 +55,7 @@ final class FrameOutbox {
         }
         out.cut(before);
         if (before > 0) {
-            ports.send(to, out.take());
+            send(to);
             add(to, part);
         } else if (part instanceof Frame.Messages messages && messages.batch().size() > 1) {
             Batch second = messages.batch().split();
@@ -62,18 +67,43 @@ final class FrameOutbox {
         }
     }
 
-    /** Sends the hellos that are due, and then all that was added. */
-    void flush(boolean heartbeat) {
-        admission.speak(heartbeat, (hello, to) -> {
-            ByteWriter out = new ByteWriter();
-            Wire.writeHeader(self, hello.token(), out);
-            wire.write(hello.parts().get(0), out);
-            ports.send(to, out.take());
-        });
-        for (int to = 0; to < frames.length; to++) {
-            if (frames[to].size() > 0) {
-                ports.send(to, frames[to].take());
+    private void send(int to) {
+        if (links.version(to) == 1) {
+            Wire.writeHeader(self, links.token(to), scratch);
+        } else {
+            Wire.writeHeader(self, links.token(to), links.stamp(), scratch);
+        }
+        byte[] header = scratch.take();
+        byte[] body = bodies[to].take();
+        byte[] frame = Arrays.copyOf(header, header.length + body.length);
+        System.arraycopy(body, 0, frame, header.length, body.length);
+        served[to] = true;
+        ports.send(to, frame);
+    }
+
+    /**
+     * Sends the hellos that are due, and then all that was added.
+     *
+     * @param beat whether each other process is to get a sign of life: an empty frame if that is enough, else a hello
+     * @param hellos whether each is to get a hello
+     */
+    void flush(boolean beat, boolean hellos) {
+        for (int to = 0; beat && to < bodies.length; to++) {
+            if (!links.isLinked(to)) {
+                links.greet(to);
             }
+        }
+        links.speak(hellos, (hello, to) -> {
+            Wire.writeHeader(self, hello.token(), scratch);
+            hello.parts().forEach(part -> wire.write(part, scratch));
+            served[to] = true;
+            ports.send(to, scratch.take());
+        });
+        for (int to = 0; to < bodies.length; to++) {
+            if (bodies[to].size() > 0 || (beat && !served[to] && to != self)) {
+                send(to);
+            }
+            served[to] &= !beat;
         }
     }
 

@@ -4,13 +4,14 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
-import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.member.Recovered;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -30,7 +31,6 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongFunction;
 import java.util.function.ObjLongConsumer;
-import java.util.stream.IntStream;
 
 /**
  * The groups of a member and their undecided instances. An unused group costs nothing, and an idle one costs no time.
@@ -58,16 +58,23 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private final LongFunction<?> joining;
     private final long seed;
     private final Faults.Sender faults;
+    private final Notices notices;
+    private final Invariants invariants;
     private final Map<Integer, MemberMachine<P>> machines = new HashMap<>();
     private final Set<MemberMachine<P>> active = new LinkedHashSet<>();
     /** The oldest first. */
     private final Map<Name, Undecided> undecided = new LinkedHashMap<>();
 
     private final ObjLongConsumer<Reply> told;
-    /** Negative until the member is admitted. */
-    private long floor = -1;
+    /** Of all groups: the instances that have started here, are barred, or were named in a message. */
+    private final InstanceSet heard = new InstanceSet();
+    /** Null until the member is admitted. */
+    private InstanceSet barred;
 
-    private long highest;
+    private PidSet suspected = PidSet.empty();
+    /** The most live instances that the journal had in one group. */
+    private int recovered;
+
     private long now;
     private int live;
     private long lastCleared;
@@ -82,6 +89,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
             IntFunction<Journal<P>> journals,
             FrameOutbox outbox,
             Probe<P> probe,
+            Notices notices,
+            Invariants invariants,
             long seed,
             long now,
             ObjLongConsumer<Reply> told) {
@@ -102,7 +111,9 @@ final class Groups<P extends RoundProcess<?, ?>> {
         this.seed = seed;
         this.now = now;
         this.lastCleared = now;
-        this.faults = (probe == null ? Faults.seeded(0) : probe.faults()).from(context.self(), context.n());
+        this.faults = probe == null ? null : probe.faults().from(context.self(), context.n());
+        this.notices = notices;
+        this.invariants = invariants;
     }
 
     /** One group's share of a common bound, as a power of two. */
@@ -117,43 +128,74 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private MemberMachine<P> machine(int group) {
         MemberMachine<P> machine = machines.get(group);
         if (machine == null) {
-            Joining<P> join = joining == null
-                    ? Joining.whenTold()
-                    : (member, instance, time) -> propose(group, instance, joining.apply(instance), null);
-            machine = new MemberMachine<>(
-                    context,
-                    faults,
-                    (to, batch) -> outbox.add(to, new Frame.Messages(group, batch)),
-                    new MemberSettings<>(
-                            share(count, 2 * settings.mostInstances()),
-                            share(count, settings.results()),
-                            NOTICE,
-                            seed + group,
-                            journals.apply(group),
-                            join,
-                            true));
-            machine.bar(floor);
+            MemberMachine.Builder<P> builder = MemberMachine.builder(context, (to, batch) -> send(to, group, batch))
+                    .limits(mostLive(), share(count, settings.results()))
+                    .seed(seed + group)
+                    .journal(journals.apply(group))
+                    .joining(joining == null ? Joining.whenTold() : (member, instance, time) -> join(group, instance))
+                    .noticesEvery(NOTICE);
+            machine = (faults == null ? builder : builder.faults(faults)).build();
+            bar(machine);
             machines.put(group, machine);
         }
-        active.add(machine);
+        if (active.add(machine)) {
+            machine.suspect(suspected, now);
+        }
         return machine;
     }
 
-    void recover(int group, Recovered kept) {
-        highest = Math.max(highest, kept.used().highest());
-        machine(group).recover(kept, instance -> open(new Name(group, instance), null), now);
-        machine(group).bar(floor);
+    private int mostLive() {
+        return share(count, 2 * settings.mostInstances());
     }
 
-    /** Admits the member to the instances above this one, and starts the waiting proposals. */
-    void admit(long above) {
-        floor = above;
-        highest = Math.max(highest, floor);
+    private void send(int to, int group, Batch batch) {
+        invariants.messagesLeave(to);
+        outbox.add(to, new Frame.Messages(group, batch));
+    }
+
+    /** Another member chooses the number, so a number that the user's function rejects must not stop this one. */
+    private void join(int group, long instance) {
+        Object input;
+        try {
+            input = joining.apply(instance);
+        } catch (RuntimeException e) {
+            notices.complain("does not join instance " + instance + ", since joining(…) gives no input: " + e);
+            return;
+        }
+        propose(group, instance, input, null);
+    }
+
+    private void bar(MemberMachine<P> machine) {
+        machine.bar(0);
+        for (int run = 0; run < barred.runs(); run++) {
+            machine.bar(barred.first(run), barred.last(run));
+        }
+    }
+
+    void recover(int group, Recovered kept) {
+        kept.used().forEachRange(heard::add);
+        recovered = Math.max(recovered, kept.live().size());
+        machine(group).recover(kept, instance -> open(new Name(group, instance), null), now);
+        bar(machine(group));
+    }
+
+    /** Admits the member to all instances but these, and starts the waiting proposals. */
+    void admit(InstanceSet except) {
+        barred = except;
+        heard.addAll(except);
         List.copyOf(undecided.values()).forEach(this::start);
     }
 
     boolean isAdmitted() {
-        return floor >= 0;
+        return barred != null;
+    }
+
+    /** Rounds need not wait for these processes. */
+    void suspect(PidSet silent) {
+        if (!silent.equals(suspected)) {
+            suspected = silent;
+            active.forEach(machine -> machine.suspect(silent, now));
+        }
     }
 
     /** @param asker gets the reply; may be null */
@@ -167,6 +209,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
         boolean over = isAdmitted() && machine(group).hasUsed(instance);
         if (!over && hasRoom(name)) {
             it = open(name, input);
+            invariants.proposalOpens(undecided.size(), 2L * settings.mostInstances());
             it.ask(asker);
             if (isAdmitted()) {
                 start(it);
@@ -224,7 +267,8 @@ final class Groups<P extends RoundProcess<?, ?>> {
             it.absent(machine.self());
             return;
         }
-        highest = Math.max(highest, it.name.instance());
+        invariants.starts(it.name.instance(), barred);
+        heard.add(it.name.instance(), it.name.instance());
         machine.start(it.name.instance(), it.input, it, now);
     }
 
@@ -235,14 +279,11 @@ final class Groups<P extends RoundProcess<?, ?>> {
 
     void receive(int from, Frame.Messages messages) {
         if (isAdmitted()) {
-            highest = Math.max(highest, messages.batch().highest());
-            machine(messages.group()).receive(from, messages.batch(), now);
-        }
-    }
-
-    void pause(long nanos) {
-        if (isAdmitted()) {
-            IntStream.range(0, count).forEach(group -> machine(group).pause(nanos, now));
+            Batch batch = messages.batch();
+            for (int i = 0; i < batch.size(); i++) {
+                heard.add(batch.instance(i), batch.instance(i));
+            }
+            machine(messages.group()).receive(from, batch, now);
         }
     }
 
@@ -273,11 +314,20 @@ final class Groups<P extends RoundProcess<?, ?>> {
             }
             next = Math.min(next, machine.nextTick());
             counted += machine.live();
+            // injected faults hold back messages and starts
+            invariants.groupHolds(
+                    machine.live(),
+                    Math.max(Math.max(mostLive(), 2L * settings.mostInstances()), recovered),
+                    faults == null ? machine.held() : 0,
+                    mostLive());
             if (machine.live() == 0 && machine.nextTick() == Long.MAX_VALUE) {
                 all.remove();
             }
         }
         live = counted;
+        if (isAdmitted() && faults == null) {
+            invariants.turnEnds(undecided.size(), live);
+        }
         return next;
     }
 
@@ -292,8 +342,13 @@ final class Groups<P extends RoundProcess<?, ?>> {
         return all;
     }
 
-    long highest() {
-        return highest;
+    InstanceSet heard() {
+        return heard;
+    }
+
+    /** The messages that wait for their instances to start. */
+    int held() {
+        return machines.values().stream().mapToInt(MemberMachine::held).sum();
     }
 
     int live() {
@@ -336,9 +391,12 @@ final class Groups<P extends RoundProcess<?, ?>> {
         }
 
         private void reply(Reply.Kind kind, int number, Object value) {
-            undecided.remove(name);
+            invariants.hasOutcome(name.instance(), undecided.remove(name, this));
             lowest = null;
             Reply reply = new Reply(name.group(), name.instance(), kind, number, value);
+            if (reply.isResult()) {
+                invariants.resultLeaves(name.instance());
+            }
             told.accept(reply, now - since);
             askers.forEach(asker -> asker.accept(reply));
         }

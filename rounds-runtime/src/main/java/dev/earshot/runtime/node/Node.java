@@ -3,10 +3,12 @@ package dev.earshot.runtime.node;
 import dev.earshot.runtime.akka.cluster.ClusterCarrier;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.MemberLog;
+import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.FileDisk;
+import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.metrics.Meters;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.tls.Tls;
@@ -15,12 +17,14 @@ import dev.earshot.runtime.wire.ClientPort;
 import dev.earshot.runtime.wire.Connection;
 import dev.earshot.runtime.wire.Daemons;
 import dev.earshot.runtime.wire.Endpoint;
+import dev.earshot.runtime.wire.Greeting;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Wire;
 import dev.earshot.specs.RoundProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -37,7 +41,6 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
     private final GroupConfig config;
     private final int self;
     private final Notices notices;
-    private final Wire wire;
     private final Optional<Tls> tls;
     private final NodeMachine<P> machine;
     private final Consumer<String> reader;
@@ -49,6 +52,9 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
     private final Subscribers subscribers = new Subscribers();
     /** Closes the resources of the member, the newest first. */
     private final Deque<Runnable> held;
+
+    /** No turn finishes before this time, so frames and timers wait, and nothing leaves. */
+    private long pausedUntil = System.nanoTime();
 
     static <P extends RoundProcess<?, ?>> Node<P> start(MemberBuilder<?, ?, P> settings, GroupConfig config, int self) {
         Deque<Runnable> held = new ArrayDeque<>();
@@ -75,7 +81,6 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
         ProcessContext.check(settings.protocol, n, policy);
         Blueprint<P> blueprint = new Blueprint<>(
                 config.name(), n, config.groups(), settings.protocol, settings.values, settings.probe != null);
-        this.wire = blueprint.wire();
         this.tls = config.tls(name, settings.insecure, notices::complain);
         Optional<Disk> disk = Optional.ofNullable(settings.disk)
                 .or(() -> config.journal().map(folder -> new FileDisk(folder.resolve(name))));
@@ -89,21 +94,27 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
                         config.mostInstances(),
                         config.results(),
                         NodeSettings.INTAKE,
-                        8 << 20,
+                        JournalFile.FILE_BYTES,
                         settings.joining),
                 disk.orElse(null),
                 new SecureRandom(),
                 this,
                 settings.probe);
-        this.carrier = settings.carrier == null ? new ClusterCarrier(config, name, tls) : settings.carrier;
+        this.carrier =
+                settings.carrier == null ? new ClusterCarrier(config, name, tls, notices::complain) : settings.carrier;
         held.push(carrier::close);
         this.telemetry = new Telemetry(
                 machine,
                 carrier,
                 () -> notices.refused() + tls.map(Tls::refused).orElse(0L));
-        this.requests = new Requests(self, config.mostInstances(), wire, machine, thread, notices, telemetry::status);
-        this.clients =
-                new ClientPort(config.members().get(self), tls, config.holders(), wire.owner(self), requests::serve);
+        this.requests = new Requests(
+                self, config.mostInstances(), blueprint.wire(), machine, thread, notices, telemetry::status);
+        this.clients = new ClientPort(
+                config.members().get(self),
+                tls,
+                config.holders(),
+                Greeting.of(self, machine.identity()).text(),
+                requests::serve);
         held.push(clients::close);
     }
 
@@ -136,7 +147,7 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
                 failure -> thread.execute(() -> {
                     throw failure;
                 }));
-        notices.say("is up in " + wire.identity() + " at " + own.host() + ":" + own.port()
+        notices.say("is up in " + machine.identity() + " at " + own.host() + ":" + own.port()
                 + (tls.isPresent() ? ", with TLS" : ", without TLS")
                 + (machine.journalBytes() >= 0 ? "" : " and without a journal"));
         machine.start();
@@ -148,9 +159,19 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
      * certificate.
      */
     private void compareWith(int process) {
-        try {
-            Connection.to(process, config.members().get(process), tls, wire.owner(process))
-                    .close();
+        Endpoint where = config.members().get(process);
+        String who = "p" + process + " at " + where.host() + ":" + where.clientPort();
+        try (Connection connection = Connection.to(process, where, tls, Wire.owner(process, config.name()))) {
+            connection.greeting().differenceForMember(machine.identity()).ifPresent(difference -> {
+                throw new RefusedException(who + " does not fit: " + difference);
+            });
+        } catch (RefusedException e) {
+            // the carrier waits for a name that does not resolve yet
+            if (!(e.getCause() instanceof UnknownHostException)) {
+                throw e;
+            }
+        } catch (MalformedException e) {
+            throw new RefusedException(who + " is no member: " + e.getMessage() + "; give each port to one program");
         } catch (IOException e) {
             MemberLog.debug(() -> "p" + process + " does not answer yet: " + e);
         }
@@ -178,7 +199,7 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
 
     @Override
     public long finish() {
-        long next = machine.finish();
+        long next = now() - pausedUntil < 0 ? pausedUntil : machine.finish();
         clients.flush();
         return next;
     }
@@ -239,7 +260,7 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
     }
 
     void pause(Duration length) {
-        thread.execute(() -> machine.pause(length.toNanos()));
+        thread.execute(() -> pausedUntil = Math.max(pausedUntil, now()) + length.toNanos());
     }
 
     CompletableFuture<Void> stopped() {

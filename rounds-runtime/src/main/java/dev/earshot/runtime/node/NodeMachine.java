@@ -2,11 +2,12 @@ package dev.earshot.runtime.node;
 
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Journal;
-import dev.earshot.runtime.wire.Admission;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.Links;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.specs.Pid;
@@ -34,23 +35,30 @@ import org.jspecify.annotations.Nullable;
 @Internal
 @NullMarked
 public final class NodeMachine<P extends RoundProcess<?, ?>> {
-    private static final long HEARTBEAT = 1_000_000_000;
+    /** Each peer gets a frame at least this often, in nanoseconds. */
+    private static final long HEARTBEAT = 250_000_000;
+
+    private static final int BEATS_PER_HELLO = 4;
 
     private final int self;
     private final Ports ports;
     private final ProcessContext<P> context;
     private final Notices notices;
     private final Optional<JournalFile<P>> journal;
-    private final Admission admission;
+    private final Links links;
     private final Contacts contacts;
     private final Intake intake;
     private final FrameInbox inbox;
     private final FrameOutbox outbox;
     private final Groups<P> groups;
     private final LongWaits waits;
+    private final Invariants invariants;
+    private final Identity identity;
+    private final @Nullable Disk disk;
     private final boolean isNew;
     private long now;
     private long nextHeartbeat;
+    private long beats;
 
     /**
      * Reads the journal. Nothing is written or sent before {@link #start}.
@@ -77,20 +85,33 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.journal = Optional.ofNullable(disk)
                 .map(it -> new JournalFile<>(
                         it,
-                        blueprint.wire.owner(self),
+                        blueprint.wire.own(),
                         context,
-                        blueprint.values,
-                        Groups.share(blueprint.groups, settings.results())));
+                        blueprint.codecs(),
+                        Groups.share(blueprint.groups, settings.results()),
+                        settings.fileBytes()));
+        this.disk = disk;
+        this.identity = journal.map(JournalFile::identity).orElse(blueprint.wire.own());
         byte[] note = journal.map(JournalFile::note).orElse(new byte[0]);
         this.isNew = note.length == 0;
         if (!isNew && settings.first()) {
             throw new RefusedException(
                     "p" + self + " has run before: its journal is " + disk + "; start it without --first-start");
         }
-        this.admission =
-                new Admission(n, self, blueprint.wire.identity(), note, settings.first(), random, notices::complain);
-        this.contacts = new Contacts(n, self, admission, notices);
-        this.outbox = new FrameOutbox(n, self, blueprint.wire, admission, ports, notices);
+        this.links = new Links(
+                n,
+                self,
+                identity.text(),
+                blueprint.version == 1 ? null : identity,
+                note,
+                position(),
+                settings.first(),
+                random,
+                notices::complain);
+        refuseIfWentBack();
+        this.invariants = new Invariants(self, this::isSynced);
+        this.contacts = new Contacts(n, self, links, notices);
+        this.outbox = new FrameOutbox(n, self, blueprint.wire, links, ports, notices);
         this.groups = new Groups<>(
                 blueprint,
                 settings,
@@ -98,12 +119,34 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 group -> journal.map(it -> it.of(group)).orElseGet(Journal::none),
                 outbox,
                 probe,
+                notices,
+                invariants,
                 probe == null ? random.nextLong() : probe.seed(),
                 now,
                 this::outcome);
         this.intake = new Intake(settings.intakeBytes());
-        this.inbox = new FrameInbox(self, blueprint.wire, admission, contacts, groups, notices);
+        this.inbox = new FrameInbox(self, blueprint.wire, links, contacts, groups, notices);
         this.waits = new LongWaits(groups, notices, now);
+    }
+
+    private void refuseIfWentBack() {
+        links.wentBack().ifPresent(why -> {
+            throw new RefusedException(why + "; this journal is " + disk);
+        });
+    }
+
+    /** What it runs, as its peers and clients are to see it. */
+    public Identity identity() {
+        return identity;
+    }
+
+    /** How many syncs its journal has had; 0 without one. */
+    public long position() {
+        return journal.isEmpty() ? 0 : journal.get().position();
+    }
+
+    private boolean isSynced() {
+        return journal.isEmpty() || journal.get().nextPosition() == position();
     }
 
     /** Whether it has no journal of an earlier start. */
@@ -114,22 +157,26 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     /** Resumes the instances of the journal. Call this once, and then run a turn. */
     public void start() {
         begin();
-        if (admission.isAdmitted()) {
-            groups.admit(admission.floor());
+        contacts.start(now);
+        if (links.isAdmitted()) {
+            groups.admit(links.barred());
             journal.ifPresent(this::recover);
         }
     }
 
     private void recover(JournalFile<P> file) {
         sync(true);
+        file.remarks().forEach(notices::say);
+        file.identityNote().ifPresent(note -> notices.say("notes that its journal " + note));
         file.groups().forEach(group -> groups.recover(group, file.recovered(group)));
-        if (groups.highest() > 0) {
-            notices.say("has read its journal: instances up to " + groups.highest() + ", "
-                    + file.groups().stream()
-                            .flatMap(group -> file.recovered(group).live().values().stream())
-                            .filter(it -> it.result() == null)
-                            .count()
-                    + " of them undecided");
+        if (groups.heard().runs() > 0) {
+            notices.say(
+                    "has read its journal: instances up to " + groups.heard().highest() + ", "
+                            + file.groups().stream()
+                                    .flatMap(group -> file.recovered(group).live().values().stream())
+                                    .filter(it -> it.result() == null)
+                                    .count()
+                            + " of them undecided");
         }
     }
 
@@ -148,6 +195,7 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     }
 
     private void at(long time) {
+        invariants.timePasses(time - now);
         now = time;
         groups.at(time);
     }
@@ -178,32 +226,51 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
      * @throws RefusedException if the member must stop, as on a full disk
      */
     public long finish() {
-        for (byte[] frame : intake.drain()) {
-            inbox.read(frame, now);
-        }
+        readFrames();
+        groups.suspect(contacts.suspected(now));
         sync(groups.tick());
         long next = groups.flush();
-        boolean heartbeat = now >= nextHeartbeat;
-        outbox.flush(heartbeat);
-        if (heartbeat) {
+        boolean beat = now >= nextHeartbeat;
+        boolean hellos = beat && beats++ % BEATS_PER_HELLO == 0;
+        invariants.hellosLeave(!links.needsSync(), position());
+        outbox.flush(beat, hellos);
+        if (beat) {
             nextHeartbeat = now + HEARTBEAT;
+        }
+        if (hellos) {
             contacts.report(now);
             waits.report(now);
         }
         return Math.min(next, nextHeartbeat);
     }
 
+    private void readFrames() {
+        try {
+            for (byte[] frame : intake.drain()) {
+                inbox.read(frame, now);
+            }
+        } catch (RefusedException e) {
+            if (links.wentBack().isPresent()) {
+                // or the next start could run with a peer that does not remember
+                sync(false);
+                refuseIfWentBack();
+            }
+            throw e;
+        }
+    }
+
     private void sync(boolean somethingLeaves) {
-        Optional<byte[]> note = admission.toKeep();
-        if (journal.isEmpty() || (!somethingLeaves && note.isEmpty())) {
+        Optional<byte[]> note = links.toKeep();
+        if (journal.isEmpty() || (note.isEmpty() && (!somethingLeaves || isSynced()))) {
             return;
         }
-        note.ifPresent(journal.get()::note);
+        JournalFile<P> file = journal.get();
+        note.ifPresentOrElse(file::note, () -> file.noteLazily(links.state()));
         long before = ports.now();
-        if (journal.get().keep()) {
-            at(ports.now());
-            ports.synced(now - before);
-        }
+        file.keep();
+        links.synced(file.position());
+        at(ports.now());
+        ports.synced(now - before);
     }
 
     private void outcome(Reply reply, long nanos) {
@@ -216,9 +283,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
     /** Its status, without what only the carrier knows. */
     public MemberStatus status() {
         return new MemberStatus(
-                admission.isAdmitted(),
-                admission.floor(),
-                groups.highest(),
+                links.isAdmitted(),
+                links.floor(),
+                groups.heard().frontier(),
                 groups.undecided(),
                 groups.live(),
                 groups.oldest().map(Groups.Waiting::round).orElse(-1),
@@ -235,8 +302,14 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         return groups.results();
     }
 
-    void pause(long nanos) {
-        groups.pause(nanos);
+    /** Whether it takes no part in the instance, since an earlier incarnation may have. */
+    public boolean isBarred(long instance) {
+        return links.barred().contains(instance, instance);
+    }
+
+    /** The number of messages that wait for their instances to start. */
+    public int held() {
+        return groups.held();
     }
 
     // metrics read the following from other threads, and may see stale values

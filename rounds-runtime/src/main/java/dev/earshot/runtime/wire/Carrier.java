@@ -4,8 +4,7 @@ import java.util.function.Consumer;
 
 /**
  * Carries frames between the members of a group. It may lose, repeat and reorder them, and need not know who sent one.
- * It promises one thing: only the addressee can read a frame. Members rely on that to authenticate senders
- * ({@link Admission}).
+ * It promises one thing: only the addressee can read a frame. Members rely on that to authenticate senders.
  */
 public interface Carrier extends AutoCloseable {
     /** The maximum size of a frame in bytes. */

@@ -44,6 +44,7 @@ public final class Connection implements AutoCloseable {
     private final OutputStream out;
     private final ByteWriter pending = new ByteWriter();
     private ByteReader current = new ByteReader(new byte[0]);
+    private Greeting greeting = new Greeting("");
 
     private Connection(Socket plain, Socket socket) throws IOException {
         this.plain = plain;
@@ -82,7 +83,7 @@ public final class Connection implements AutoCloseable {
                 // two empty messages, which a member that expects TLS answers with an alert
                 connection.out.write(new byte[2 * Integer.BYTES]);
             }
-            Wire.checkGreeting(greeting, connection.read());
+            connection.greeting = Wire.readGreeting(greeting, connection.read());
             return connection;
         } catch (IOException | MalformedException e) {
             plain.close();
@@ -91,7 +92,10 @@ public final class Connection implements AutoCloseable {
             }
             String who = "p" + process + " at " + where.host() + ":" + where.clientPort();
             if (e instanceof UnknownHostException) {
-                throw new RefusedException("the host of " + who + " is unknown; correct its name, or give its address");
+                RefusedException unknown = new RefusedException(
+                        "the host of " + who + " is unknown; correct its name, or give its address");
+                unknown.initCause(e);
+                throw unknown;
             }
             if (e instanceof SSLException
                     && CERTIFICATE_ALERT.matcher(String.valueOf(e.getMessage())).find()) {
@@ -106,6 +110,11 @@ public final class Connection implements AutoCloseable {
             }
             throw e;
         }
+    }
+
+    /** What the member at the other end has said first. */
+    public Greeting greeting() {
+        return greeting;
     }
 
     /**

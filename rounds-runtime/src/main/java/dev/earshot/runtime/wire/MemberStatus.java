@@ -6,8 +6,8 @@ import java.util.List;
  * The status of a member. Counts are since its start.
  *
  * @param admitted whether it may take part; a new one waits until all others have accepted it
- * @param floor it takes no part in instances up to this one
- * @param highest the highest instance that it has heard of
+ * @param floor it takes no part in the instances up to this one that others had heard of when it was admitted
+ * @param highest the highest instance that it has heard of; like the floor, it leaves out those that fewer than 2^32 free numbers follow, so that a client can go on above it
  * @param undecided instances without a result here
  * @param live instances that take up memory
  * @param round that of the oldest undecided instance, counted from 0; -1 if there is none

@@ -5,15 +5,15 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
+import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.BatchCodec;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
@@ -26,8 +26,12 @@ import java.util.function.Consumer;
  */
 @Internal
 public final class Wire {
-    /** The first byte of every frame and greeting; it changes when what follows does. */
+    /** The first byte of every hello and greeting, which all releases read. */
     public static final int VERSION = 1;
+    /** The highest version that this release speaks. Two members use the highest that both speak. */
+    public static final int LATEST = 2;
+    /** No header of a frame has more bytes. */
+    public static final int LARGEST_HEADER = 46;
     /** Instances are numbered from 1 to this. */
     public static final long LAST_INSTANCE = 1L << 62;
     /** The maximum size of an input in bytes. */
@@ -47,7 +51,8 @@ public final class Wire {
     private final int n;
     private final int groups;
     private final boolean delays;
-    private final String identity;
+    private final Identity identity;
+    private final Trailers trailers;
     private final BatchCodec batches;
     private final Codec<Object> inputs;
     private final Codec<Object> outputs;
@@ -60,39 +65,52 @@ public final class Wire {
      * @throws dev.earshot.specs.ProtocolException if inputs, messages or results cannot be written as bytes
      */
     public Wire(String name, int n, int groups, Protocol<?> protocol, Class<?> values, boolean delays) {
+        this(Identity.of(name, n, groups, protocol, values), n, groups, protocol, values, delays);
+    }
+
+    /** The same with an identity that is made already. */
+    public Wire(Identity identity, int n, int groups, Protocol<?> protocol, Class<?> values, boolean delays) {
         this.n = n;
         this.groups = groups;
         this.delays = delays;
         this.batches = new BatchCodec(MessageCodec.of(protocol, values));
         this.inputs = Codec.ofInputs(protocol, values);
         this.outputs = Codec.ofOutputs(protocol, values);
-        String generic = protocol.type().getTypeParameters().length == 0
-                ? ""
-                : "<" + values.getSimpleName() + (values.getClassLoader() == null ? "" : " " + fingerprint(values))
-                        + ">";
-        this.identity = "'" + name + "' (n=" + n + (groups > 1 ? ", groups=" + groups : "") + ", " + protocol.name()
-                + generic + (protocol.parameters().isEmpty() ? "" : " " + new TreeMap<>(protocol.parameters()))
-                + ", fingerprint " + fingerprint(protocol.type()) + ")";
+        this.identity = identity;
+        this.trailers = new Trailers(identity);
     }
 
-    private static String fingerprint(Class<?> type) {
-        return CodeIdentity.of(type).substring(0, 16);
-    }
-
-    /** What all members and clients must have in common, as a text. */
-    public String identity() {
+    /** What all members and clients must have in common. */
+    public Identity own() {
         return identity;
     }
 
-    /** Begins a frame; parts follow. */
+    /** The same as the text that wire 1 compares. */
+    public String identity() {
+        return identity.text();
+    }
+
+    /** Begins a hello or a frame of wire 1; parts follow. */
     public static void writeHeader(int from, Token token, ByteWriter out) {
         out.writeByte(VERSION);
+        writeSender(from, token, out);
+    }
+
+    /** Begins a frame of wire 2; messages and inputs follow. */
+    public static void writeHeader(int from, Token token, Frame.Stamp stamp, ByteWriter out) {
+        out.writeByte(LATEST);
+        writeSender(from, token, out);
+        out.writeNumber(stamp.id());
+        out.writeNumber(stamp.position());
+    }
+
+    private static void writeSender(int from, Token token, ByteWriter out) {
         out.writeNumber(from);
         out.writeNumber(token.high());
         out.writeNumber(token.low());
     }
 
-    /** Writes a part of a frame, or a proposal of a client. */
+    /** Writes a part of a frame other than its stamp, or a proposal of a client. */
     public void write(Frame.Part part, ByteWriter out) {
         if (part instanceof Frame.Messages messages) {
             out.writeByte(MESSAGES);
@@ -107,6 +125,8 @@ public final class Wire {
             out.writeNumber(input.group());
             out.writeNumber(input.instance());
             inputs.write(input.value(), out);
+        } else if (part instanceof Frame.Trailer trailer) {
+            trailers.write(trailer, out);
         } else {
             out.writeByte(HELLO);
             HELLOS.write((Frame.Hello) part, out);
@@ -120,14 +140,22 @@ public final class Wire {
      */
     public Frame read(byte[] bytes, BiPredicate<Integer, Token> proved) {
         ByteReader in = new ByteReader(bytes);
-        checkVersion(in);
+        int version = readVersion(in, LATEST);
         int from = (int) in.readNumber(0, n - 1);
         Token token = new Token(in.readNumber(), in.readNumber());
         List<Frame.Part> parts = new ArrayList<>();
+        if (version > VERSION) {
+            parts.add(new Frame.Stamp(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
+        }
         while (in.remaining() > 0) {
             int kind = in.readChoice(INPUT);
             if (kind == HELLO) {
-                return new Frame(from, token, List.of(HELLOS.read(in)));
+                if (version > VERSION) {
+                    throw new MalformedException("a hello has version " + VERSION + ", and this has " + version);
+                }
+                Frame.Hello hello = HELLOS.read(in);
+                Optional<Frame.Trailer> trailer = trailers.read(in);
+                return new Frame(from, token, trailer.isEmpty() ? List.of(hello) : List.of(hello, trailer.get()));
             }
             if (!proved.test(from, token)) {
                 throw new MalformedException("it claims to be from p" + from + ", without the token of p" + from
@@ -138,12 +166,13 @@ public final class Wire {
         return new Frame(from, token, parts);
     }
 
-    private static void checkVersion(ByteReader in) {
+    private static int readVersion(ByteReader in, int highest) {
         int version = in.readByte();
-        if (version != VERSION) {
+        if (version < VERSION || version > highest) {
             throw new MalformedException(
-                    "it has version " + version + " of the wire, and this Earshot has version " + VERSION);
+                    "it has version " + version + " of the wire, and this Earshot has version " + highest);
         }
+        return version;
     }
 
     private Frame.Messages readMessages(ByteReader in) {
@@ -186,7 +215,7 @@ public final class Wire {
             inputs.read(new ByteReader(bytes));
         } catch (RuntimeException e) {
             throw new IllegalArgumentException(
-                    StateFields.show(value) + " is no input of " + identity + ": " + e.getMessage()
+                    StateFields.show(value) + " is no input of " + identity.text() + ": " + e.getMessage()
                             + "; values(…) names the type of the values",
                     e);
         }
@@ -205,15 +234,16 @@ public final class Wire {
 
     /** A process and what it runs, as a text. */
     public String owner(int process) {
-        return "p" + process + " of " + identity;
+        return "p" + process + " of " + identity.text();
     }
 
-    static void checkGreeting(String expected, ByteReader in) {
-        checkVersion(in);
-        String found = TEXT.read(in);
-        if (!found.startsWith(expected)) {
-            throw new MalformedException("it is " + found + ", and " + expected + " is expected");
+    static Greeting readGreeting(String expected, ByteReader in) {
+        readVersion(in, VERSION);
+        Greeting found = new Greeting(TEXT.read(in));
+        if (!found.text().startsWith(expected)) {
+            throw new MalformedException("it is " + found.owner() + ", and " + expected + " is expected");
         }
+        return found;
     }
 
     /** How {@link #owner} begins, whatever the process runs. */

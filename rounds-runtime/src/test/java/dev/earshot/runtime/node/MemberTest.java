@@ -250,7 +250,7 @@ class MemberTest {
         stop(2);
         decide(2, "old");
         IntStream.of(0, 1).forEach(p -> until(p, it -> it.live() == 0));
-        decide(2 + 64, "new");
+        LongStream.rangeClosed(3, 2 + 64).forEach(instance -> decide(instance, "new"));
         IntStream.of(0, 1).forEach(p -> until(p, it -> it.live() == 0));
 
         start(2);
@@ -369,7 +369,7 @@ class MemberTest {
         file("");
         start(0);
         assertThatThrownBy(() -> start(1, builder(1).values(Long.class)))
-                .hasMessageContainingAll("ToyLastVoting<String>, fingerprint", "ToyLastVoting<Long>, fingerprint");
+                .hasMessageContainingAll("p0 at ", "does not fit: the value type is `Long` here and `String` there");
         assertThat(folder.resolve("journal")).doesNotExist();
         start(1, 2);
         decide(1, "a");
@@ -441,7 +441,8 @@ class MemberTest {
         file(5, "results = 64");
         IntStream.range(0, 3).forEach(p -> start(p, builder(p).firstStart(true)));
         decide(1, "old");
-        decide(1 + 64, "new");
+        members.keySet().forEach(p -> until(p, it -> it.live() == 0));
+        LongStream.rangeClosed(2, 1 + 64).forEach(instance -> decide(instance, "new"));
         members.keySet().forEach(p -> until(p, it -> it.live() == 0));
 
         start(3, 4);

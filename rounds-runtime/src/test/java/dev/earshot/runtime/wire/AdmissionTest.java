@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation")
 class AdmissionTest {
     private final Random random = new Random(1);
     private final List<String> notices = new ArrayList<>();

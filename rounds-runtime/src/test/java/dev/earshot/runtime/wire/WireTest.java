@@ -48,8 +48,12 @@ class WireTest {
 
     private byte[] frame(List<Frame.Part> parts) {
         ByteWriter out = new ByteWriter();
-        Wire.writeHeader(1, TOKEN, out);
-        parts.forEach(part -> wire.write(part, out));
+        if (!parts.isEmpty() && parts.get(0) instanceof Frame.Stamp stamp) {
+            Wire.writeHeader(1, TOKEN, stamp, out);
+        } else {
+            Wire.writeHeader(1, TOKEN, out);
+        }
+        parts.stream().filter(part -> !(part instanceof Frame.Stamp)).forEach(part -> wire.write(part, out));
         return out.take();
     }
 
@@ -73,6 +77,11 @@ class WireTest {
         run.settle();
         frames.add(frame(List.of(wire.input(0, 0, 5, VALUE))));
         frames.add(frame(List.of(new Frame.Hello(TOKEN, "who", 1, 2, 3))));
+        Mark mark = new Mark(2, -5, 70);
+        frames.add(frame(List.of(new Frame.Stamp(-5, 70), wire.input(0, 0, 5, VALUE))));
+        frames.add(frame(List.of(
+                new Frame.Hello(TOKEN, "who", 1, 2, 3),
+                new Frame.Trailer(2, wire.own(), mark, 2, mark, Optional.of(mark), InstanceSet.upTo(3)))));
         return frames;
     }
 
@@ -112,7 +121,9 @@ class WireTest {
                 Frame frame = read(bytes);
                 // to write casts each value to its type
                 frame(frame.parts());
-                if (!frame.token().equals(TOKEN) && !frame.parts().stream().allMatch(Frame.Hello.class::isInstance)) {
+                if (!frame.token().equals(TOKEN)
+                        && frame.parts().stream()
+                                .anyMatch(part -> part instanceof Frame.Messages || part instanceof Frame.Input)) {
                     throw new IllegalStateException("read without the token");
                 }
             } catch (MalformedException e) {
@@ -126,8 +137,8 @@ class WireTest {
 
     @Test
     void a_newer_version_is_named() {
-        assertThatThrownBy(() -> read(new byte[] {2, 0}))
-                .hasMessage("it has version 2 of the wire, and this Earshot has version 1");
+        assertThatThrownBy(() -> read(new byte[] {3, 0}))
+                .hasMessage("it has version 3 of the wire, and this Earshot has version 2");
     }
 
     record Shifted(int value) {
