@@ -78,6 +78,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
     private long now;
     private int live;
     private long lastCleared;
+    private long lastEvicted;
     /** The lowest undecided instance; null until it is computed. */
     private Name lowest;
 
@@ -111,6 +112,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
         this.seed = seed;
         this.now = now;
         this.lastCleared = now;
+        this.lastEvicted = now;
         this.faults = probe == null ? null : probe.faults().from(context.self(), context.n());
         this.notices = notices;
         this.invariants = invariants;
@@ -232,7 +234,7 @@ final class Groups<P extends RoundProcess<?, ?>> {
     /**
      * A member that is full must not stay so for ever. Old instances that others have left give way to later proposals.
      * And an instance below all of its own gets a place of the reserve: members that are full of different instances
-     * then meet in the lowest.
+     * then meet in the lowest. If the reserve is full too, the highest instance gives way to a later try.
      */
     private boolean hasRoom(Name name) {
         if (undecided.size() < settings.mostInstances()) {
@@ -251,7 +253,24 @@ final class Groups<P extends RoundProcess<?, ?>> {
             }
         }
         lowest = lowest == null ? Collections.min(undecided.keySet(), IN_ORDER) : lowest;
-        return undecided.size() < 2 * settings.mostInstances() && IN_ORDER.compare(name, lowest) < 0;
+        if (IN_ORDER.compare(name, lowest) >= 0) {
+            return false;
+        }
+        if (undecided.size() < 2L * settings.mostInstances()) {
+            return true;
+        }
+        if (now - lastEvicted > HOPE) {
+            evictHighest();
+        }
+        return false;
+    }
+
+    private void evictHighest() {
+        Undecided highest = undecided.get(Collections.max(undecided.keySet(), IN_ORDER));
+        lastEvicted = now;
+        if (now - highest.since > HOPE) {
+            machine(highest.name.group()).abandon(highest.name.instance());
+        }
     }
 
     private Undecided open(Name name, Object input) {
