@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +34,10 @@ class AllMutantsTest {
     }
 
     private static void judge(Entry entry, int slice) {
-        TransitionSystem system = Reader.create().read(entry.load(4, Map.of())).orElseThrow();
-        Judge judge = JUDGES.computeIfAbsent(entry.name(), name -> new Judge(system));
-        List<Mutant> mutants = Mutations.of(system);
+        Judge judge = JUDGES.computeIfAbsent(
+                entry.name(),
+                name -> new Judge(Reader.create().read(entry.load(4, Map.of())).orElseThrow()));
+        List<Mutant> mutants = judge.mutants();
         RecordedFates fates = new RecordedFates(entry.name());
         // each algorithm starts at another slice, or the first slices would be the longest
         for (int i = (slice + Catalog.entries().indexOf(entry)) % SLICES; i < mutants.size(); i += SLICES) {

@@ -31,10 +31,20 @@ final class Judge {
     private final Prover doubter = new Prover(settings(new Effort(1_000_000, 4_000_000), 1_000_000));
 
     private final Original original;
+    private final List<Mutant> mutants;
 
     /** For the mutants of this algorithm. */
     Judge(TransitionSystem system) {
         original = new Original(system, this::isObvious, this::isProved);
+        mutants = Mutations.of(system);
+    }
+
+    /**
+     * The mutants that this judge decides, in a fixed order. Each reading of an algorithm has its own variables, so the
+     * goals of another reading's mutants would match none that is proved for the original.
+     */
+    List<Mutant> mutants() {
+        return mutants;
     }
 
     private static Settings settings(Effort effort, long search) {
@@ -45,9 +55,14 @@ final class Judge {
     /**
      * What becomes of the mutant.
      *
+     * @throws IllegalArgumentException if it is none of {@link #mutants}
      * @throws AssertionError if an obligation is proved that fails in a small group
      */
     Fate judge(Mutant mutant) {
+        if (!mutants.contains(mutant)) {
+            throw new IllegalArgumentException("mutant \"" + mutant.name() + "\" is from another reading of "
+                    + mutant.system().name() + "; take it from this judge's mutants()");
+        }
         List<Obligation> obligations = mutant.obligations();
         Optional<Fate> refuted = refuted(mutant, obligations, prover, 1, SMALL);
         if (refuted.isPresent()) {

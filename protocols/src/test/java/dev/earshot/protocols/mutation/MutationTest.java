@@ -1,6 +1,7 @@
 package dev.earshot.protocols.mutation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.earshot.protocols.Catalog;
 import dev.earshot.verifier.bytecode.Reader;
@@ -8,6 +9,7 @@ import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -24,11 +26,8 @@ class MutationTest {
     @ValueSource(strings = {"UniformVoting", "FloodMin"})
     void of_a_sample_of_mutants_only_those_with_a_reason_are_proved(String name) {
         RecordedFates recorded = new RecordedFates(name);
-        TransitionSystem system = Reader.create()
-                .read(Catalog.find(name).orElseThrow().load(4, Map.of()))
-                .orElseThrow();
-        List<Mutant> mutants = Mutations.of(system);
-        Judge judge = new Judge(system);
+        Judge judge = new Judge(read(name));
+        List<Mutant> mutants = judge.mutants();
         int refuted = 0;
         for (int i = 0; i < mutants.size(); i += ONE_IN) {
             String mutant = mutants.get(i).name();
@@ -47,5 +46,22 @@ class MutationTest {
     @ValueSource(strings = {"LastVoting", "ShortLastVoting", "TwoPhaseCommit"})
     void the_same_holds_for_larger_algorithms(String name) {
         of_a_sample_of_mutants_only_those_with_a_reason_are_proved(name);
+    }
+
+    @Test
+    void a_judge_refuses_the_mutants_of_another_reading() {
+        Judge judge = new Judge(read("UniformVoting"));
+        Mutant foreign = Mutations.of(read("UniformVoting")).get(0);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> judge.judge(foreign))
+                .withMessage("mutant \"" + foreign.name()
+                        + "\" is from another reading of UniformVoting; take it from this judge's mutants()");
+    }
+
+    private static TransitionSystem read(String name) {
+        return Reader.create()
+                .read(Catalog.find(name).orElseThrow().load(4, Map.of()))
+                .orElseThrow();
     }
 }
