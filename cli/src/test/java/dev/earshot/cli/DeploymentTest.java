@@ -100,7 +100,7 @@ class DeploymentTest {
         List<String> before = decided(earshot("propose group.conf --instances 50 --inputs 7,8"));
         assertThat(earshot("status group.conf").out())
                 .containsPattern("p1 +up +50 ")
-                .endsWith("RESULT members=2 up=2\n");
+                .endsWith("RESULT members=2 up=2 unheard=0\n");
         assertThat(earshot("node group.conf p0").err()).contains("is locked by a process that is running");
         try (InputStream page =
                 URI.create("http://127.0.0.1:" + metrics + "/metrics").toURL().openStream()) {

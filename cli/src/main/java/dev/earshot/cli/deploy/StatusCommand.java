@@ -24,8 +24,14 @@ import picocli.CommandLine.Parameters;
 /** Asks the members of a group for their status. */
 @picocli.CommandLine.Command(
         name = "status",
-        description = {"Show how the members of a group are.", "The exit code is 2 unless all are up."})
+        description = {
+            "Show how the members of a group are.",
+            "The exit code is 2 unless all are up and hear each other."
+        })
 public final class StatusCommand extends Question {
+    /** A member sends each peer a frame at least once a second. */
+    private static final long SILENT_MILLIS = 3000;
+
     @Parameters(paramLabel = "GROUP", description = "The file of the group, in HOCON.")
     Path file;
 
@@ -37,10 +43,10 @@ public final class StatusCommand extends Question {
         GroupConfig group = GroupFileOptions.read(console, file);
         List<Contact> contacts = Contact.all(group, insecure.allowed);
         Contact.refuseMisfit(contacts);
-        return answer(group, contacts);
+        return answer(contacts);
     }
 
-    private static Answer answer(GroupConfig group, List<Contact> contacts) {
+    static Answer answer(List<Contact> contacts) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
                 "process",
@@ -54,8 +60,10 @@ public final class StatusCommand extends Question {
                 "dropped",
                 "last heard (cluster)"));
         List<Object> members = new ArrayList<>();
+        StringBuilder remarks = new StringBuilder();
         int up = 0;
-        for (int p = 0; p < group.n(); p++) {
+        int unheard = 0;
+        for (int p = 0; p < contacts.size(); p++) {
             Contact contact = contacts.get(p);
             String state = contact.status()
                     .map(it -> it.admitted() ? "up" : "waiting")
@@ -68,6 +76,12 @@ public final class StatusCommand extends Question {
             if (contact.status().isPresent()) {
                 row.addAll(cells(p, contact.status().get()));
                 put(contact.status().get(), data);
+                List<String> silent = unheard(p, contact.status().get());
+                data.put("unheard", silent);
+                unheard += silent.size();
+                if (!silent.isEmpty()) {
+                    remarks.append("p" + p + " does not hear " + String.join(", ", silent) + "\n");
+                }
             } else {
                 row.addAll(Collections.nCopies(rows.get(0).size() - 3, "-"));
                 row.add(contact.trouble());
@@ -77,10 +91,25 @@ public final class StatusCommand extends Question {
             members.add(data);
         }
         Map<String, Object> summary = new LinkedHashMap<>();
-        summary.put("members", group.n());
+        summary.put("members", contacts.size());
         summary.put("up", up);
+        summary.put("unheard", unheard);
         return new Answer(
-                up == group.n() ? Exit.HOLDS : Exit.UNDECIDED, Table.of(rows), Map.of("members", members), summary);
+                up == contacts.size() && unheard == 0 ? Exit.HOLDS : Exit.UNDECIDED,
+                Table.of(rows) + remarks,
+                Map.of("members", members),
+                summary);
+    }
+
+    private static List<String> unheard(int self, MemberStatus it) {
+        List<String> silent = new ArrayList<>();
+        for (int q = 0; q < it.peers().size(); q++) {
+            long millis = it.peers().get(q).silentMillis();
+            if (q != self && (millis < 0 || millis > SILENT_MILLIS)) {
+                silent.add("p" + q);
+            }
+        }
+        return silent;
     }
 
     private static List<String> cells(int self, MemberStatus it) {
