@@ -61,6 +61,16 @@ final class Mailboxes<P extends RoundProcess<?, ?>> {
         actors.forEach(actor -> actor.tell(command));
     }
 
+    /** Does something once every member has handled what is in its mailbox now. */
+    void afterAllMail(Runnable then) {
+        AtomicInteger left = new AtomicInteger(actors.size());
+        everybody((member, now) -> {
+            if (left.decrementAndGet() == 0) {
+                then.run();
+            }
+        });
+    }
+
     /** What carries the messages of this process. */
     Transport from(int self) {
         return (to, batch) -> deliver(self, to, batch);

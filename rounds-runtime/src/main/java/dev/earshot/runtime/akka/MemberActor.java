@@ -15,6 +15,10 @@ import java.util.concurrent.Future;
 /**
  * The actor of a member: it applies commands to the member and supplies the time. It decides nothing. A failure of
  * Earshot's own code is a crash of the process: it comes back without its state.
+ *
+ * <p>In an overloaded group timers expire while the awaited messages lie in mailboxes. Acting on all of them would spoil
+ * every round and add to the load. So a tick handles a few, and the next tick waits until every member has worked off
+ * its mail. Timeouts thus stretch with the load.
  */
 final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior<MemberCommand<P>> {
     /** Messages of another process, and how many there are. */
@@ -33,6 +37,17 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
         }
     }
 
+    /** Every member has worked off the mail that it had when this one left expired timers for later. */
+    record CaughtUp<P extends RoundProcess<?, ?>>() implements MemberCommand<P> {
+        @Override
+        public void at(MemberMachine<P> member, long now) {
+            member.tick(now);
+        }
+    }
+
+    /** The most expired timers that one tick is to handle. */
+    static final int TIMERS = 64;
+
     /** At this size the output is flushed even if more mail is waiting. */
     private static final int ENOUGH = 256;
 
@@ -47,6 +62,8 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
     private long tickComing = Long.MAX_VALUE;
     private Future<?> alarmSet;
     private long lastTick = System.nanoTime() - GRAIN;
+    /** Whether the next tick is a {@link CaughtUp}. */
+    private boolean yields;
 
     private MemberActor(
             ActorRef<MemberCommand<P>> actor, MemberMachine<P> member, Mailboxes<P> mailboxes, Alarm alarm, int self) {
@@ -68,7 +85,14 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
         try {
             if (command instanceof Mail<P> mail) {
                 onMail(mail);
-            } else if (!(command instanceof Tick<P> tick) || isAwaited(tick)) {
+            } else if (command instanceof Tick<P> tick) {
+                if (isAwaited(tick)) {
+                    onTick(tick);
+                }
+            } else if (command instanceof CaughtUp<P>) {
+                yields = false;
+                onTick(command);
+            } else {
                 command.at(member, System.nanoTime());
             }
             settle();
@@ -95,8 +119,17 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
             return false;
         }
         tickComing = Long.MAX_VALUE;
-        lastTick = System.nanoTime();
         return true;
+    }
+
+    private void onTick(MemberCommand<P> tick) {
+        lastTick = System.nanoTime();
+        tick.at(member, lastTick);
+        if (member.nextTick() <= lastTick) {
+            member.flush();
+            yields = true;
+            mailboxes.afterAllMail(() -> actor.tell(new CaughtUp<>()));
+        }
     }
 
     private void comeBack() {
@@ -121,7 +154,7 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
             member.flush();
         }
         long next = Math.max(member.nextTick(), lastTick + GRAIN);
-        if (next < tickComing) {
+        if (next < tickComing && !yields) {
             wake(next);
         }
     }

@@ -70,6 +70,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
                 .limits(settings.mostInstances, settings.archived)
                 .seed(settings.seed)
                 .noticesAfter(NOTICE)
+                .timersPerTick(MemberActor.TIMERS)
                 .faults(faults.from(p, n))
                 .overseen()
                 .build();

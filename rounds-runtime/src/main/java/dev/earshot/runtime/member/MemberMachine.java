@@ -40,6 +40,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private final Deadlines<P> deadlines = new Deadlines<>();
     private final Lingering<P> done = new Lingering<>();
     private final Environment<P> environment;
+    private final int timersPerTick;
 
     private boolean up = true;
     /** Since when the instances have not seen who is suspected. */
@@ -58,6 +59,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         private final Transport transport;
         private int mostLive = Integer.MAX_VALUE;
         private int archived = 1 << 12;
+        private int timersPerTick = Integer.MAX_VALUE;
         private long seed;
         private Journal<? super P> journal = Journal.none();
         private Joining<P> joining = Joining.whenTold();
@@ -82,6 +84,18 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         public Builder<P> limits(int mostLive, int archived) {
             this.mostLive = mostLive;
             this.archived = archived;
+            return this;
+        }
+
+        /**
+         * A tick handles at most this many expired timers, the oldest first; by default all. If some remain,
+         * {@link MemberMachine#nextTick} stays in the past. An overloaded driver can then deliver messages in between.
+         */
+        public Builder<P> timersPerTick(int count) {
+            if (count < 1) {
+                throw new IllegalArgumentException(count + " timers per tick; at least 1 is needed");
+            }
+            timersPerTick = count;
             return this;
         }
 
@@ -177,6 +191,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     private MemberMachine(Builder<P> ports) {
         this.context = ports.context;
         this.environment = ports.environment();
+        this.timersPerTick = ports.timersPerTick;
         this.outbox = new MemberOutbox(context.n(), environment, ports.transport);
         this.outcomes = new Outcomes<>(self());
         this.turn = new Turn<>(context, environment, outbox, deadlines, done, outcomes, ports.journal, ports.noticeDue);
@@ -295,7 +310,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
     }
 
     void expireTimers(long now) {
-        while (deadlines.isDue(now)) {
+        for (int left = timersPerTick; left > 0 && deadlines.isDue(now); left--) {
             expireTimer(now);
         }
     }
