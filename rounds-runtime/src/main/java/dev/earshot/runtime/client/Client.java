@@ -10,7 +10,9 @@ import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.tls.Tls;
 import dev.earshot.runtime.wire.Connection;
 import dev.earshot.runtime.wire.Daemons;
+import dev.earshot.runtime.wire.Endpoint;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.Greeting;
 import dev.earshot.runtime.wire.MemberStatus;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Wire;
@@ -78,7 +80,7 @@ public final class Client implements AutoCloseable {
     private final Contact[] contacts;
     private final Map<Long, Proposal> open = new LinkedHashMap<>();
     private final CountDownLatch closed = new CountDownLatch(1);
-    private long last;
+    private final Numbering numbering = new Numbering();
 
     private Client(GroupConfig config, Protocol<?> protocol, Settings settings) {
         this.config = config;
@@ -132,11 +134,11 @@ public final class Client implements AutoCloseable {
     }
 
     /**
-     * An instance number above all that the client has heard of. Two clients may take the same one. Each process then
-     * has the input that reached it first, and both clients get the same results.
+     * An instance number above all that the client has heard of, apart from stray ones near 2^62. Two clients may take
+     * the same one. Each process then has the input that reached it first, and both clients get the same results.
      */
     public synchronized long next() {
-        return last + 1;
+        return numbering.next();
     }
 
     /**
@@ -156,7 +158,7 @@ public final class Client implements AutoCloseable {
         if (closed.getCount() == 0) {
             return CompletableFuture.failedFuture(new CancellationException("the client is closed"));
         }
-        last = Math.max(last, instance);
+        numbering.proposed(instance);
         Proposal proposal = open.computeIfAbsent(instance, key -> new Proposal(instance, all));
         send(proposal);
         flush();
@@ -186,7 +188,8 @@ public final class Client implements AutoCloseable {
 
     private void talk(int p) {
         Contact lost;
-        try (Connection connection = Connection.to(p, config.members().get(p), tls, wire.owner(p))) {
+        try (Connection connection = Connection.to(p, config.members().get(p), tls, Wire.owner(p, config.name()))) {
+            requireFit(p, connection.greeting());
             connection.send(Wire::writeQuestion);
             connection.flush();
             while (closed.getCount() > 0) {
@@ -207,9 +210,23 @@ public final class Client implements AutoCloseable {
         });
     }
 
+    private void requireFit(int p, Greeting greeting) {
+        Endpoint where = config.members().get(p);
+        String who = "p" + p + " at " + where.host() + ":" + where.clientPort();
+        Optional<String> difference;
+        try {
+            difference = wire.own().difference(greeting.identity());
+        } catch (MalformedException e) {
+            throw new RefusedException(who + " is no member: " + e.getMessage() + "; give each port to one program");
+        }
+        if (difference.isPresent()) {
+            throw new RefusedException(who + " does not fit: " + difference.get());
+        }
+    }
+
     private void reached(int p, Connection connection, MemberStatus status) {
         contacts[p] = new Contact(Optional.of(status), "", false);
-        last = Math.max(last, status.highest());
+        numbering.reported(status.highest());
         if (connections[p] == null) {
             connections[p] = connection;
             open.values().forEach(this::send);
