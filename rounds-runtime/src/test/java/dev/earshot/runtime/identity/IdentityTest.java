@@ -3,9 +3,7 @@ package dev.earshot.runtime.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Bytes;
-import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
@@ -16,7 +14,6 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -228,15 +225,7 @@ class IdentityTest {
     }
 
     private static Identity with(String key, String value) {
-        Map<String, String> entries = new LinkedHashMap<>(ORIGINAL.entries());
-        entries.compute(key, (same, old) -> value);
-        ByteWriter out = new ByteWriter();
-        out.writeNumber(entries.size());
-        entries.forEach((name, text) -> {
-            Codec.of(String.class).write(name, out);
-            Codec.of(String.class).write(text, out);
-        });
-        return Identity.read(out.take());
+        return StoredForms.with(ORIGINAL, key, value);
     }
 
     @Test
