@@ -1,0 +1,148 @@
+package dev.earshot.runtime.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.identity.Identity;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyLastVoting;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Test;
+
+/** The bytes of each released version of the wire are read with their meaning, and written again as they were. */
+@NullMarked
+class FrozenWireTest {
+    private static final String TEXT = "'votes' (n=3, groups=2, ToyLastVoting<String>, fingerprint 0123456789abcdef)";
+    private static final Identity IDENTITY = Identity.ofText(TEXT);
+    private static final Wire WIRE =
+            new Wire(IDENTITY, 3, 2, Protocol.of(ToyLastVoting<String>::new), String.class, false);
+    private static final Token TOKEN = new Token(7, -9);
+    private static final Frame.Hello HELLO = new Frame.Hello(new Token(3, 4), TEXT, 11, 13, 500);
+    private static final Frame.Stamp STAMP = new Frame.Stamp(-5, 70);
+    private static final Frame.Input INPUT = new Frame.Input(2, 1, 301, "d");
+
+    private static byte[] frozen(int version, String name) throws IOException {
+        Properties all = new Properties();
+        try (InputStream in = FrozenWireTest.class.getResourceAsStream("/wire/wire-" + version + ".properties")) {
+            all.load(in);
+        }
+        return HexFormat.of().parseHex(all.getProperty(name));
+    }
+
+    /** The parts of a frame, after checking that they give its bytes. */
+    private static List<Frame.Part> parts(int version, String name) throws IOException {
+        Frame frame = WIRE.read(frozen(version, name), (from, token) -> true);
+        ByteWriter out = new ByteWriter();
+        if (frame.parts().contains(STAMP)) {
+            Wire.writeHeader(1, TOKEN, STAMP, out);
+        } else {
+            Wire.writeHeader(1, TOKEN, out);
+        }
+        frame.parts().stream().filter(part -> !part.equals(STAMP)).forEach(part -> WIRE.write(part, out));
+        assertThat(out.take()).isEqualTo(frozen(version, name));
+        return frame.parts();
+    }
+
+    private static InstanceSet demanded() {
+        InstanceSet set = InstanceSet.upTo(40);
+        set.add(500, 500);
+        return set;
+    }
+
+    @Test
+    void hellos() throws IOException {
+        Frame.Trailer trailer = new Frame.Trailer(
+                2,
+                IDENTITY,
+                new Mark(4, -5, 70),
+                13,
+                new Mark(1, 21, 30),
+                Optional.of(new Mark(3, 23, 60)),
+                demanded());
+
+        assertThat(parts(1, "hello")).containsExactly(HELLO);
+        assertThat(parts(2, "hello")).containsExactly(HELLO, trailer);
+        assertThat(frozen(2, "hello")).startsWith(frozen(1, "hello"));
+    }
+
+    @Test
+    void a_hello_of_a_later_version_is_read_without_its_unknown_entries() throws IOException {
+        byte[] later = HexFormat.of().parseHex(HexFormat.of().formatHex(frozen(2, "hello")) + "7e04abcd" + "020206");
+
+        Frame.Trailer trailer =
+                (Frame.Trailer) WIRE.read(later, (from, token) -> true).parts().get(1);
+
+        assertThat(trailer.version()).isEqualTo(3);
+        assertThat(trailer.demanded()).isEqualTo(demanded());
+    }
+
+    @Test
+    void messages_inputs_and_heartbeats() throws IOException {
+        for (int version = 1; version <= 2; version++) {
+            List<String> seen = new ArrayList<>();
+            for (Frame.Part part : parts(version, "messages")) {
+                if (part instanceof Frame.Messages it) {
+                    it.batch().look((instance, round, delay) -> seen.add(it.group() + "/" + instance + "/" + round));
+                }
+            }
+
+            assertThat(seen).containsExactly("1/300/0", "1/300/1", "1/300/3");
+            assertThat(parts(version, "messages")).endsWith(INPUT);
+        }
+        assertThat(parts(2, "heartbeat")).containsExactly(STAMP);
+    }
+
+    @Test
+    void greetings() throws IOException {
+        Greeting first = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(1, "greeting")));
+        Greeting second = Wire.readGreeting("p1 of " + TEXT, new ByteReader(frozen(2, "greeting")));
+
+        assertThat(List.of(first, second)).extracting(Greeting::wire).containsExactly(1, 2);
+        assertThat(List.of(first, second)).extracting(Greeting::identity).containsOnly(IDENTITY);
+        assertThat(first.release()).isEmpty();
+        assertThat(second.release()).contains("0.2.0");
+        assertThat(Greeting.of(1, IDENTITY).text().replaceFirst("release=.*", "release=0.2.0"))
+                .isEqualTo(second.text());
+    }
+
+    @Test
+    void requests_and_answers() throws IOException {
+        Reply reply = new Reply(1, 301, Reply.Kind.OUTPUT, 3, "d");
+        MemberStatus status = new MemberStatus(true, 1, 2, 3, 4, 5, 6, 7, 8, List.of(new MemberStatus.Peer(9, "up")));
+        List<Object> read = new ArrayList<>();
+        ByteWriter out = new ByteWriter();
+
+        WIRE.readRequests(new ByteReader(frozen(1, "requests")), read::add, () -> read.add("question"));
+        WIRE.readAnswers(new ByteReader(frozen(1, "answers")), read::add, read::add);
+        WIRE.write(reply, out);
+        Wire.write(status, out);
+
+        assertThat(read).containsExactly(INPUT, "question", reply, status);
+        assertThat(out.take()).isEqualTo(frozen(1, "answers"));
+    }
+
+    @Test
+    void admission_states() throws IOException {
+        AdmissionState first = AdmissionState.read(frozen(1, "admission"));
+        AdmissionState second = new AdmissionState(
+                11,
+                demanded(),
+                List.of(new Mark(3, 23, 60), new Mark(4, -5, 70)),
+                "",
+                List.of(new AdmissionState.Peer(13, demanded(), List.of(9L), new Mark(1, 21, 30), 4)));
+
+        assertThat(first.peers().get(1))
+                .isEqualTo(new AdmissionState.Peer(13, InstanceSet.upTo(500), List.of(11L), Mark.NONE, 0));
+        assertThat(first.bytes(false)).isEqualTo(frozen(1, "admission"));
+        assertThat(AdmissionState.read(frozen(2, "admission"))).isEqualTo(second);
+        assertThat(second.bytes(true)).isEqualTo(frozen(2, "admission"));
+    }
+}
