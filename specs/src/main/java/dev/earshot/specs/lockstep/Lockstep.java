@@ -40,6 +40,9 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     private final GlobalState<P> initial;
     private final GlobalState<P> before;
     private final GlobalState<P> now;
+    /** The processes now, before the last round, and initially. */
+    private final List<P> all = new ArrayList<>();
+
     private final int first;
     private final SharedState shared;
     private final Waiting<P> waiting;
@@ -82,6 +85,9 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         this.initial = state(hosts(n, coordinators, Coins.none())).at(0, PidSet.all(n));
         this.before = state(earlier);
         this.now = state(hosts);
+        all.addAll(now.processes());
+        all.addAll(before.processes());
+        all.addAll(initial.processes());
     }
 
     private static List<?> atLeastOne(Protocol<?> protocol, List<?> inputs) {
@@ -213,12 +219,12 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
             throw failed("send", p, e);
         }
         shared.look();
-        protocol.fields()
-                .firstDifference(hosts.get(p).process(), earlier.get(p).process())
-                .ifPresent(field -> {
-                    throw new ProtocolException(protocol.name() + "." + protocol.roundName(round)
-                            + ".send changed field " + field + "; send reads the state, only update changes it");
-                });
+        Optional<String> field = protocol.fields()
+                .firstDifference(hosts.get(p).process(), earlier.get(p).process());
+        if (field.isPresent()) {
+            throw new ProtocolException(protocol.name() + "." + protocol.roundName(round) + ".send changed field "
+                    + field.get() + "; send reads the state, only update changes it");
+        }
         messages.sentBy(p);
     }
 
@@ -311,10 +317,10 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
             Object[] kept = protocol.fields().values(process);
             output(Pid.of(p));
             shared.look();
-            int asked = p;
-            protocol.fields().firstDifference(process, kept).ifPresent(field -> {
-                throw changed(protocol.name() + ".output", field, asked);
-            });
+            Optional<String> field = protocol.fields().firstDifference(process, kept);
+            if (field.isPresent()) {
+                throw changed(protocol.name() + ".output", field.get(), p);
+            }
         }
     }
 
@@ -355,20 +361,16 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         return found;
     }
 
-    private List<P> all() {
-        List<P> all = new ArrayList<>(now.processes());
-        all.addAll(before.processes());
-        all.addAll(initial.processes());
-        return all;
-    }
-
     /** The field values of all processes now, before the last round, and initially. */
     Object[][] kept() {
-        return all().stream().map(protocol.fields()::values).toArray(Object[][]::new);
+        Object[][] kept = new Object[all.size()][];
+        for (int i = 0; i < kept.length; i++) {
+            kept[i] = protocol.fields().values(all.get(i));
+        }
+        return kept;
     }
 
     void restore(Object[][] kept) {
-        List<P> all = all();
         for (int i = 0; i < kept.length; i++) {
             protocol.fields().restore(all.get(i), kept[i]);
         }
@@ -376,7 +378,6 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
 
     /** An error that blames the reader, if a saved value has changed. */
     Optional<ProtocolException> change(String who, Object[][] kept) {
-        List<P> all = all();
         for (int i = 0; i < kept.length; i++) {
             Optional<String> field = protocol.fields().firstDifference(all.get(i), kept[i]);
             if (field.isPresent()) {

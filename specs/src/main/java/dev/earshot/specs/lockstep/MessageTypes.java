@@ -12,23 +12,34 @@ import java.util.Map;
 
 /** The types of the messages of each round, as far as they survive erasure. */
 public final class MessageTypes {
-    private final Type[] declared;
-    private final List<Map<TypeVariable<?>, Type>> bindings = new ArrayList<>();
+    /** What reflection finds, by round; a protocol finds it once, and nobody changes it. */
+    static final class Resolved {
+        private final Type[] declared;
+        private final List<Map<TypeVariable<?>, Type>> bindings = new ArrayList<>();
+        private final Class<?>[] erased;
+
+        Resolved(Protocol<?> protocol) {
+            declared = new Type[protocol.rounds().size()];
+            for (int kind = 0; kind < declared.length; kind++) {
+                Map<TypeVariable<?>, Type> known = TypeArguments.of(protocol.type());
+                known.putAll(TypeArguments.of(protocol.rounds().get(kind)));
+                declared[kind] = TypeArguments.resolved(
+                        TypeArguments.resolved(Round.class.getTypeParameters()[0], known), known);
+                bindings.add(known);
+            }
+            erased = Arrays.stream(declared).map(MessageTypes::erased).toArray(Class<?>[]::new);
+        }
+    }
+
+    private final Resolved resolved;
     private final Class<?>[] types;
     /** The class of the last message accepted: nearly always that of the next one, and quicker to compare with. */
     private final Class<?>[] last;
 
     /** The messages of the algorithm. */
     public MessageTypes(Protocol<?> protocol) {
-        declared = new Type[protocol.rounds().size()];
-        for (int kind = 0; kind < declared.length; kind++) {
-            Map<TypeVariable<?>, Type> known = TypeArguments.of(protocol.type());
-            known.putAll(TypeArguments.of(protocol.rounds().get(kind)));
-            declared[kind] =
-                    TypeArguments.resolved(TypeArguments.resolved(Round.class.getTypeParameters()[0], known), known);
-            bindings.add(known);
-        }
-        types = Arrays.stream(declared).map(MessageTypes::erased).toArray(Class<?>[]::new);
+        resolved = protocol.messages();
+        types = resolved.erased;
         last = types.clone();
     }
 
@@ -49,12 +60,12 @@ public final class MessageTypes {
 
     /** The type of the messages of such a round; the algorithm's own type parameters in it are open. */
     public Type of(int kind) {
-        return declared[kind];
+        return resolved.declared[kind];
     }
 
     /** What type parameters stand for in that type, where they are not open. */
     public Map<TypeVariable<?>, Type> bindings(int kind) {
-        return Collections.unmodifiableMap(bindings.get(kind));
+        return Collections.unmodifiableMap(resolved.bindings.get(kind));
     }
 
     private static Class<?> erased(Type type) {

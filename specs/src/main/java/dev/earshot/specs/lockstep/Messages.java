@@ -29,7 +29,9 @@ final class Messages {
 
     /** Forgets the round before. */
     void clear() {
-        loose.clear();
+        if (!loose.isEmpty()) {
+            loose.clear();
+        }
     }
 
     /** The outbox of a process, cleared. */
@@ -105,6 +107,9 @@ final class Messages {
 
     /** Refuses code that mutated a message: other receivers share the object here, but would not over a network. */
     void refuseChange(int round, int p) {
+        if (loose.isEmpty()) {
+            return;
+        }
         loose.forEach((message, held) -> {
             if (!Snapshot.of(message, protocol.type()).equals(held)) {
                 throw new ProtocolException(protocol.name() + "." + protocol.roundName(round) + ".update of p" + p

@@ -58,6 +58,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final Map<String, Object> remembering = new LinkedHashMap<>();
     /** The size of the last group that the constraints allowed; each of its members asks again. */
     private volatile int lastAllowed;
+    /** Made on first use; a race only makes it twice. */
+    private volatile MessageTypes.Resolved messages;
 
     @SuppressWarnings("unchecked")
     private Protocol(Supplier<P> maker, Optional<Specification<? super P>> specification, boolean isFixed) {
@@ -379,6 +381,21 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      */
     public boolean isAltered() {
         return altered;
+    }
+
+    MessageTypes.Resolved messages() {
+        if (messages == null) {
+            messages = new MessageTypes.Resolved(this);
+        }
+        return messages;
+    }
+
+    /**
+     * Whether runs in one JVM are known not to affect each other: its classes have no static state that could change,
+     * its claims capture none, and it uses no library besides the JDK and Earshot.
+     */
+    public boolean sharesNothing() {
+        return remembering.isEmpty() && SharedState.isAbsent(type);
     }
 
     /** The code of the claims, by name, that captures something which may change from one state to the next. */

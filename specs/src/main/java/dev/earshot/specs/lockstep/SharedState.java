@@ -1,12 +1,15 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.loading.ClassOrigin;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A snapshot of the state that the processes of one JVM share besides their messages: the mutable static fields of an
@@ -56,6 +59,14 @@ final class SharedState {
                 .forEach((claim, code) -> places.add(new Place("what claim \"" + claim + "\" captures", () -> code)));
         this.held = held();
         this.changed = CHANGED.get(process);
+    }
+
+    /** Whether the class of processes uses no mutable static field, and no library that could hide one. */
+    static boolean isAbsent(Class<?> process) {
+        List<Path> inspected = Stream.concat(CodeIdentity.classes(process).stream(), Stream.of(SharedState.class))
+                .flatMap(each -> ClassOrigin.location(each).stream())
+                .toList();
+        return FIELDS.get(process).isEmpty() && inspected.containsAll(CodeIdentity.places(process));
     }
 
     private List<Object> held() {

@@ -24,6 +24,9 @@ final class StateField {
     /** Copies to the first process from the second. */
     static final MethodType COPY = MethodType.methodType(void.class, Object.class, Object.class);
 
+    /** Stores in the array what the process has. */
+    static final MethodType READ = MethodType.methodType(void.class, Object[].class, Object.class);
+
     private final Field field;
     private final VarHandle handle;
     private final Kind kind;
@@ -86,6 +89,20 @@ final class StateField {
                         1,
                         handle.toMethodHandle(VarHandle.AccessMode.GET))
                 .asType(COPY);
+    }
+
+    /** A handle of the type {@link #READ} that stores at this index. */
+    MethodHandle reader(int index) {
+        try {
+            MethodHandle get = MethodHandles.privateLookupIn(field.getDeclaringClass(), MethodHandles.lookup())
+                    .unreflectGetter(field)
+                    .asType(MethodType.genericMethodType(1));
+            MethodHandle store =
+                    MethodHandles.insertArguments(MethodHandles.arrayElementSetter(Object[].class), 1, index);
+            return MethodHandles.filterArguments(store, 1, get);
+        } catch (IllegalAccessException e) {
+            throw new AssertionError("an accessible field is not accessible: " + field, e);
+        }
     }
 
     boolean equal(Object left, Object right) {

@@ -24,6 +24,9 @@ import java.util.stream.Stream;
  * @param <P> the process
  */
 public final class StateFields<P> {
+    /** States are read field by field this often, which costs about as much as making the {@link #reader}. */
+    static final int READS_BEFORE_READER = 20_000;
+
     private final List<Field> fields;
     private final StateField[] slots;
     /** The state fields and final fields whose types do not guarantee immutability. */
@@ -31,6 +34,11 @@ public final class StateFields<P> {
 
     /** Copies all fields in one call, which compiles to plain moves. Made on first use; a race only makes it twice. */
     private MethodHandle copier;
+
+    /** Reads all fields in one call; null until states have been read often. Races only shift that moment. */
+    private MethodHandle reader;
+
+    private int reads;
 
     private StateFields(List<Field> fields, List<Field> constants) {
         this.fields = List.copyOf(fields);
@@ -145,10 +153,33 @@ public final class StateFields<P> {
     /** The values of the fields; primitives are boxed. */
     public Object[] values(P process) {
         Object[] values = new Object[slots.length];
-        for (int i = 0; i < values.length; i++) {
-            values[i] = slots[i].get(process);
+        MethodHandle all = reader;
+        if (all == null) {
+            for (int i = 0; i < values.length; i++) {
+                values[i] = slots[i].get(process);
+            }
+            if (++reads >= READS_BEFORE_READER) {
+                reader = reader(0, slots.length);
+            }
+            return values;
         }
-        return values;
+        try {
+            all.invokeExact(values, (Object) process);
+            return values;
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new AssertionError("access to a field throws no checked exception", e);
+        }
+    }
+
+    private MethodHandle reader(int first, int count) {
+        return switch (count) {
+            case 0 -> MethodHandles.empty(StateField.READ);
+            case 1 -> slots[first].reader(first);
+            default ->
+                MethodHandles.foldArguments(reader(first, count / 2), reader(first + count / 2, count - count / 2));
+        };
     }
 
     /** Sets the fields to such values. */
@@ -200,8 +231,9 @@ public final class StateFields<P> {
 
     /** The first field whose content is known to differ from the corresponding given value. */
     public Optional<String> firstDifference(P process, Object[] values) {
-        for (int i = 0; i < slots.length; i++) {
-            if (Content.differ(slots[i].get(process), values[i])) {
+        Object[] now = values(process);
+        for (int i = 0; i < now.length; i++) {
+            if (now[i] != values[i] && Content.differ(now[i], values[i])) {
                 return Optional.of(slots[i].field().getName());
             }
         }

@@ -15,6 +15,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.sampling.Sample;
 import dev.earshot.specs.sampling.Sampler;
+import dev.earshot.specs.toy.ToyLastVoting;
 import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -273,6 +274,14 @@ class SharedStateTest {
                         : LIST.get(0);
             }
         }
+    }
+
+    @Test
+    void only_an_algorithm_without_static_state_and_libraries_shares_nothing() {
+        assertThat(Protocol.of(ToyLastVoting<Integer>::new).sharesNothing()).isTrue();
+        assertThat(Protocol.of(ByMap::new).sharesNothing()).isFalse();
+        assertThat(Protocol.of(ByOtherClass::new).sharesNothing()).isFalse();
+        assertThat(SharedState.isAbsent(SharingByLibrary.class)).isFalse();
     }
 
     private record Shared(Supplier<? extends Telepathic> maker, String field, Class<?> declaring) {

@@ -87,6 +87,30 @@ class StateFieldsTest {
         private long own;
     }
 
+    @Test
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    void states_that_are_read_often_are_read_and_compared_as_at_first() {
+        StateFields<Everything> first = StateFields.of(Everything.class);
+        StateFields<Everything> often = StateFields.of(Everything.class);
+        Everything process = new Everything<Integer>();
+        for (int i = 0; i < StateFields.READS_BEFORE_READER; i++) {
+            often.values(process);
+        }
+        Random random = new Random(1);
+        for (int i = 0; i < 200; i++) {
+            Object[] before = first.values(process);
+            Object[] after = before.clone();
+            int field = random.nextInt(after.length);
+            after[field] = random(random, first.fields().get(field).getType());
+            first.restore(process, after);
+
+            assertThat(often.values(process)).isEqualTo(after);
+            assertThat(often.firstDifference(process, before))
+                    .isEqualTo(Optional.of(first.names().get(field))
+                            .filter(name -> Content.differ(before[field], after[field])));
+        }
+    }
+
     private static Object random(Random random, Class<?> type) {
         int k = random.nextInt(3);
         if (type == boolean.class) {
