@@ -5,6 +5,7 @@ import dev.earshot.specs.PidSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
@@ -40,6 +41,7 @@ public final class Faults {
     private final long seed;
     private volatile Conditions conditions = Conditions.NONE;
     private Clocks clocks;
+    private Journals journals;
 
     private Faults(long seed) {
         this.seed = seed;
@@ -123,6 +125,34 @@ public final class Faults {
     public synchronized Faults clocks(Clocks speeds) {
         clocks = speeds;
         return this;
+    }
+
+    /** The same as {@link #journals(Delay, Class)}, for {@code Integer} values or an algorithm that is not generic. */
+    public Faults journals(Delay sync) {
+        return journals(sync, Integer.class);
+    }
+
+    /**
+     * Gives a journal to each process of the simulations that start later. A process that {@linkplain Operated#restart
+     * restarts} then recovers its state. No message or result leaves before the state behind it is synced, and a crash
+     * during a sync loses or keeps it, with equal probability. A group in one JVM refuses journals.
+     *
+     * @param sync how long each sync takes; the process handles nothing meanwhile
+     * @param values what the type parameter of the algorithm stands for
+     */
+    public synchronized Faults journals(Delay sync, Class<?> values) {
+        journals = new Journals(sync, values);
+        return this;
+    }
+
+    /** The journals of simulated processes; empty if they have none. */
+    public synchronized Optional<Journals> journals() {
+        return Optional.ofNullable(journals);
+    }
+
+    /** Whether a partition or a cut stops all messages on this link at present. */
+    public boolean divides(int from, int to) {
+        return conditions.divides(from, to);
     }
 
     /** The fault generator of one sender in a group of n, for one thread. */

@@ -19,7 +19,7 @@ public sealed interface Incident {
         }
     }
 
-    /** A process that crashed comes back without its state. */
+    /** A process that crashed comes back, with its state only if it has a journal. */
     record Restart(long at, int process) implements Incident {
         @Override
         public void on(Operated run) {

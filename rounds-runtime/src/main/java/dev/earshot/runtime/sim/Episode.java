@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * One simulated instance, recorded and watched: when which process had which result, what all did, and whether claims
- * held.
+ * held. With journals, it waits for a process that is down if the restart is {@linkplain Simulation#plan planned}.
  *
  * @param <P> the processes
  */
@@ -27,7 +27,8 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
      *
      * @param at when it had it, in virtual nanoseconds
      * @param round after which it put it out; -1 if it learned it
-     * @param learnedFrom the process that told it; -1 if it put it out itself
+     * @param learnedFrom the process that told it; -1 if it put it out itself; its own index if it crashed before it
+     *     could say who had told it
      */
     public record Result(Object value, long at, int round, int learnedFrom) {}
 
@@ -57,7 +58,7 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
             Simulation<P> simulation, Protocol<P> protocol, long number, List<?> inputs) {
         protocol.requireGiven(inputs);
         Episode<P> episode = new Episode<>(simulation, protocol, number, inputs);
-        simulation.start(number, inputs, episode);
+        simulation.start(number, inputs, episode, true);
         return episode;
     }
 
@@ -122,6 +123,7 @@ public final class Episode<P extends RoundProcess<?, ?>> implements Instance<P> 
 
     /** Ends the episode here, and checks the pending cuts. */
     public void finish() {
+        simulation.giveUpDown(number);
         watch.finish();
     }
 

@@ -5,16 +5,17 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Incident;
+import dev.earshot.runtime.faults.Journals;
 import dev.earshot.runtime.faults.Operated;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.Instance;
 import dev.earshot.runtime.member.MemberMachine;
-import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.member.Transport;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,6 +31,11 @@ import java.util.function.UnaryOperator;
  *
  * <p>The same protocol, policy, faults, seeds and calls give the same run, on every machine: the order of simultaneous
  * events depends on nothing else.
+ *
+ * <p>With {@linkplain Faults#journals(dev.earshot.runtime.faults.Delay) journals}, a process that restarts resumes the
+ * instances that are not {@linkplain #over over}, and starts those that it missed. A crash is then no outcome: a
+ * process is reported absent only if it is down when all that are up have reported, and some process has. Observers see
+ * each step once it is synced.
  *
  * @param <P> the processes
  */
@@ -47,7 +53,11 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
 
     private final Protocol<P> protocol;
     private final int n;
+    private final RoundPolicy policy;
     private final Faults faults;
+    private final long coins;
+    private final List<Faults.Sender> senders = new ArrayList<>();
+    private final List<Transport> transports = new ArrayList<>();
     private final List<MemberMachine<P>> members = new ArrayList<>();
     private final Agenda agenda;
     private final Mail mail = new Mail();
@@ -59,6 +69,20 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     private final boolean[] isTouched;
     private int touchedCount;
     private final Deque<Long> over = new ArrayDeque<>();
+    /** Null without journals. */
+    private final Recovery<P> recovery;
+    /** The machines that restarts have replaced: their number, and what they had counted. */
+    private int replaced;
+
+    private long replacedMessages;
+    private Counters.Counts replacedCounts;
+    /** Null unless silent processes are suspected. */
+    private Silence silence;
+
+    private final long[] pausedUntil;
+    /** When suspicions may change next. */
+    private long silenceDue = Long.MAX_VALUE;
+
     private Sight sight;
     private long now;
     private long order;
@@ -68,7 +92,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
      * A group at time 0.
      *
      * @param faults the message faults, which have their own random seed
-     * @param coins the seed of coin tosses
+     * @param coins the seed of coin tosses, and of the syncs of journals
      * @throws RefusedException if the algorithm cannot be run like this
      */
     public Simulation(Protocol<P> protocol, int n, RoundPolicy policy, Faults faults, long coins) {
@@ -91,19 +115,77 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         ProcessContext.check(protocol, n, policy);
         this.protocol = protocol;
         this.n = n;
+        this.policy = policy;
         this.faults = faults;
+        this.coins = coins;
+        this.pausedUntil = new long[n];
         this.agenda = new Agenda(n);
         this.touched = new int[n];
         this.isTouched = new boolean[n];
+        List<ProcessContext<P>> contexts = new ArrayList<>();
         for (int p = 0; p < n; p++) {
-            Pid pid = Pid.of(p);
-            ProcessContext<P> context = ProcessContext.of(protocol, n, pid, policy);
             int self = p;
-            members.add(new MemberMachine<>(
-                    context,
-                    faults.from(pid, n),
-                    through.apply((to, batch) -> post(self, to, batch)),
-                    MemberSettings.of(Integer.MAX_VALUE, 1 << 12, coins)));
+            contexts.add(ProcessContext.of(protocol, n, Pid.of(p), policy));
+            senders.add(faults.from(Pid.of(p), n));
+            transports.add(through.apply((to, batch) -> post(self, to, batch)));
+        }
+        Journals journals = faults.journals().orElse(null);
+        this.recovery = journals == null ? null : new Recovery<>(contexts, journals, ~coins);
+        for (ProcessContext<P> context : contexts) {
+            members.add(machine(context));
+        }
+    }
+
+    private MemberMachine<P> machine(ProcessContext<P> context) {
+        int p = context.self().index();
+        // a process that recovers must not repeat its earlier tosses
+        MemberMachine.Builder<P> machine = MemberMachine.builder(context, transports.get(p))
+                .seed(coins + replaced * 0xd1342543de82ef95L)
+                .faults(senders.get(p))
+                .overseen();
+        if (recovery != null) {
+            machine.journal(recovery.journal(p)).syncTime(recovery.journal(p)::beginSync);
+        }
+        return machine.build();
+    }
+
+    /**
+     * From now on a process stops waiting for another one that has been down, paused or cut off from it for this long,
+     * if the algorithm allows any heard-of sets. It waits again as soon as that ends. No heartbeats are sent, so
+     * change partitions through {@link #faults} or {@link #plan}.
+     *
+     * @throws IllegalArgumentException if the time is negative
+     */
+    public void suspectAfter(Duration silent) {
+        if (silent.isNegative()) {
+            throw new IllegalArgumentException("a process is to be suspected after " + silent + "; that is 0 or more");
+        }
+        silence = new Silence(n, silent.toNanos());
+        silenceDue = now;
+    }
+
+    private void updateSuspicions() {
+        silenceDue = Long.MAX_VALUE;
+        for (int p = 0; p < n; p++) {
+            if (pausedUntil[p] > now) {
+                silenceDue = Math.min(silenceDue, pausedUntil[p]);
+            }
+            if (members.get(p).isUp()) {
+                silenceDue = Math.min(silenceDue, silence.update(p, this::isDead, now));
+                members.get(p).suspect(silence.suspected(p), now);
+                touch(p);
+            }
+        }
+    }
+
+    private boolean isDead(int from, int to) {
+        return !members.get(from).isUp() || pausedUntil[from] > now || faults.divides(from, to);
+    }
+
+    /** Something has happened that may begin or end a silence. */
+    private void disturbed() {
+        if (silence != null) {
+            silenceDue = now;
         }
     }
 
@@ -132,6 +214,12 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         for (Incident incident : incidents) {
             if (incident.at() <= now) {
                 incident.on(this);
+            } else if (recovery != null && incident instanceof Incident.Restart restart) {
+                recovery.expect(restart.process(), 1);
+                at(restart.at(), () -> {
+                    restart.on(this);
+                    recovery.expect(restart.process(), -1);
+                });
             } else {
                 at(incident.at(), () -> incident.on(this));
             }
@@ -146,16 +234,37 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
      * @throws IllegalArgumentException if the number is not above them, or the number of inputs is not n
      */
     public void start(long number, List<?> inputs, Instance<P> instance) {
+        start(number, inputs, instance, false);
+    }
+
+    /** @param patient whether the instance waits for a process with a journal whose restart is planned */
+    void start(long number, List<?> inputs, Instance<P> instance, boolean patient) {
         if (number <= lastNumber || inputs.size() != n) {
             throw new IllegalArgumentException("instance " + number + " after instance " + lastNumber + ", with "
                     + inputs.size() + " inputs for a group of " + n);
         }
         protocol.requireOrdered(inputs);
         lastNumber = number;
+        Instance<P> told = recovery == null ? instance : recovery.open(number, inputs, instance, patient);
         for (int p = 0; p < n; p++) {
-            members.get(p).start(number, inputs.get(p), instance, now);
-            touch(p);
+            // a process with a journal starts it when it is back
+            if (recovery == null || recovery.isUp(p)) {
+                members.get(p).start(number, inputs.get(p), told, now);
+                touch(p);
+            }
         }
+    }
+
+    /** The instance stops waiting for processes with journals that are down. */
+    void giveUpDown(long number) {
+        if (recovery != null) {
+            recovery.giveUpDown(number);
+        }
+    }
+
+    /** Null without journals. */
+    Recovery<P> recovery() {
+        return recovery;
     }
 
     /**
@@ -166,7 +275,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
      */
     public boolean advance(long limit) {
         settle();
-        long next = agenda.first();
+        long next = Math.min(agenda.first(), silenceDue);
         if (!happenings.isEmpty()) {
             next = Math.min(next, happenings.peek().at());
         }
@@ -176,6 +285,9 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         now = Math.max(now, next);
         while (!happenings.isEmpty() && happenings.peek().at() <= now) {
             happenings.poll().what().run();
+        }
+        if (silenceDue <= now) {
+            updateSuspicions();
         }
         for (int p = agenda.due(0, now); p >= 0; p = agenda.due(p + 1, now)) {
             members.get(p).tick(now);
@@ -226,6 +338,9 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     private void leaveWhatIsOver() {
         while (!over.isEmpty()) {
             long number = over.pollFirst();
+            if (recovery != null) {
+                recovery.close(number);
+            }
             for (int p = 0; p < n; p++) {
                 members.get(p).over(number);
                 touch(p);
@@ -248,24 +363,49 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
 
     @Override
     public void crash(int process) {
-        members.get(process).crash();
+        if (recovery == null) {
+            members.get(process).crash();
+        } else if (members.get(process).isUp()) {
+            recovery.crash(members.get(process));
+        }
+        pausedUntil[process] = 0;
+        if (silence != null) {
+            silence.forget(process);
+        }
+        disturbed();
         touch(process);
     }
 
     @Override
     public void restart(int process) {
-        members.get(process).restart(lastNumber);
+        MemberMachine<P> old = members.get(process);
+        if (recovery == null) {
+            old.restart(lastNumber);
+        } else if (!old.isUp()) {
+            replaced++;
+            replacedMessages += old.posted();
+            replacedCounts = replacedCounts == null ? old.counts() : replacedCounts.plus(old.counts());
+            members.set(process, machine(ProcessContext.of(protocol, n, Pid.of(process), policy)));
+            recovery.recover(members.get(process), now);
+        }
+        disturbed();
         touch(process);
     }
 
     @Override
     public void pause(int process, long nanos) {
         members.get(process).pause(nanos, now);
+        if (members.get(process).isUp()) {
+            pausedUntil[process] = Math.max(pausedUntil[process], now) + nanos;
+        }
+        disturbed();
         touch(process);
     }
 
     @Override
     public Faults faults() {
+        // the caller may partition the network
+        disturbed();
         return faults;
     }
 
@@ -276,14 +416,21 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
 
     /** How many messages were sent so far, of any kind, lost ones included. */
     public long messages() {
-        return members.stream().mapToLong(MemberMachine::posted).sum();
+        return replacedMessages
+                + members.stream().mapToLong(MemberMachine::posted).sum();
+    }
+
+    /** How many syncs of journals have reached their disks so far. */
+    public long syncs() {
+        return recovery == null ? 0 : recovery.syncs();
     }
 
     /** The counts of unused messages and timers, over all instances. */
     public Counters.Counts counts() {
-        return members.stream()
+        Counters.Counts counts = members.stream()
                 .map(MemberMachine::counts)
                 .reduce(Counters.Counts::plus)
                 .orElseThrow();
+        return replacedCounts == null ? counts : counts.plus(replacedCounts);
     }
 }

@@ -1,0 +1,58 @@
+package dev.earshot.runtime.sim;
+
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
+
+/** Since when each process has been unable to hear each other one. It stands in for the heartbeats of a deployment. */
+@NullMarked
+final class Silence {
+    private static final long HEARD = Long.MAX_VALUE;
+
+    /** Which links are dead at present. */
+    interface Links {
+        boolean isDead(int from, int to);
+    }
+
+    private final long patience;
+    private final long[][] since;
+    private final PidSet[] suspected;
+
+    /** @param patience after how many nanoseconds of silence a process is suspected */
+    Silence(int n, long patience) {
+        this.patience = patience;
+        this.since = new long[n][n];
+        this.suspected = new PidSet[n];
+        for (int p = 0; p < n; p++) {
+            forget(p);
+        }
+    }
+
+    /** The process starts anew, and suspects nobody. */
+    void forget(int process) {
+        Arrays.fill(since[process], HEARD);
+        suspected[process] = PidSet.empty();
+    }
+
+    /** Brings the suspicions of a process up to date. Returns the time of its next one, or {@link Long#MAX_VALUE}. */
+    long update(int process, Links links, long now) {
+        long next = Long.MAX_VALUE;
+        PidSet silent = PidSet.empty();
+        for (int q = 0; q < since.length; q++) {
+            boolean dead = q != process && links.isDead(q, process);
+            since[process][q] = dead ? Math.min(since[process][q], now) : HEARD;
+            if (dead && now - since[process][q] >= patience) {
+                silent = silent.with(Pid.of(q));
+            } else if (dead) {
+                next = Math.min(next, since[process][q] + patience);
+            }
+        }
+        suspected[process] = silent;
+        return next;
+    }
+
+    PidSet suspected(int process) {
+        return suspected[process];
+    }
+}
