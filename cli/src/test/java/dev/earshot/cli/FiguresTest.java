@@ -124,6 +124,24 @@ class FiguresTest {
         assertThat(faults).containsOnly("");
     }
 
+    @Test
+    @Tag("heavy")
+    void what_journals_cost_and_save_is_what_the_page_says() {
+        Figures table = new Figures("recovery");
+        for (JsonNode cell : Figures.cells(folder, "recovery")) {
+            String row = spaced(setting(cell, "journal"));
+            if (setting(cell, "crash").equals("none")) {
+                double rate = cell.at("/throughput_per_s/estimate").asDouble();
+                check(table, row, "latency", millis(cell));
+                check(table, row, "decisions/s", number("%.0f", rate));
+            } else {
+                double decided = cell.at("/decided_fraction/estimate").asDouble();
+                check(table, row, "decided with crashes", number("%.1f", 100 * decided));
+            }
+        }
+        assertThat(faults).containsOnly("");
+    }
+
     private void check(Figures table, String row, String column, String measured) {
         faults.add(table.fault(row, column, measured));
     }

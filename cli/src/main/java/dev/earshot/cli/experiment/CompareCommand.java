@@ -181,7 +181,11 @@ final class CompareCommand extends Question {
     private static Map<String, Object> data(Compared one, Set<Criterion> worse) {
         Map<String, Object> data = new LinkedHashMap<>();
         Map<String, Object> setting = new LinkedHashMap<>();
-        one.setting().forEach((key, value) -> setting.put(key.word(), value));
+        one.setting().forEach((key, value) -> {
+            if (key.isNamed(List.of(value))) {
+                setting.put(key.word(), value);
+            }
+        });
         data.put("setting", setting);
         put(data, "first", one.first());
         put(data, "second", one.second());

@@ -1,6 +1,7 @@
 package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Models;
@@ -33,10 +34,16 @@ public final class SettingOptions {
             spec.addOption(OptionSpec.builder("--" + key.word())
                     .type(String.class)
                     .paramLabel(key.word().toUpperCase(Locale.ROOT))
+                    .hidden(isRefused(spec, key))
                     .defaultValue(byDefault(spec, key))
                     .description(key.help() + " (default: " + byDefault(spec, key) + ").")
                     .build());
         }
+    }
+
+    /** Only the simulation has some keys; {@code run} knows them to say so. */
+    private static boolean isRefused(CommandSpec spec, Key key) {
+        return key.isOfSimulation() && spec.name().equals("run");
     }
 
     private static String byDefault(CommandSpec spec, Key key) {
@@ -66,7 +73,13 @@ public final class SettingOptions {
         entries.add(entry(Key.SYNCHRONY, synchronous ? "acknowledged" : "refused"));
         for (Key key : keys()) {
             OptionSpec option = spec.findOption("--" + key.word());
-            entries.add(entry(key, option == null ? key.byDefault() : option.getValue()));
+            String text = option == null ? key.byDefault() : option.getValue();
+            if (isRefused(spec, key) && !text.equals(key.byDefault())) {
+                throw new InputException(
+                        "--" + key.word() + " is for virtual time only; use earshot simulate, or leave it"
+                                + " out: with --processes, each process has a real journal and real heartbeats");
+            }
+            entries.add(entry(key, text));
         }
         Models models = new Models(protocol.classPath.get(console).loader(), console.directory());
         Experiment experiment = Experiment.of(entries, (text, count) -> algorithm, models);

@@ -133,17 +133,19 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
                     + all.first()
                             .episode()
                             .result(p)
-                            .map(SimulateAnswer::outcome)
+                            .map(result -> outcome(p, result))
                             .orElseGet(() ->
                                     RunAnswer.resultless(all.first().episode().record(), p)));
         }
         return lines;
     }
 
-    private static String outcome(Episode.Result result) {
+    private static String outcome(int process, Episode.Result result) {
         String how = result.learnedFrom() < 0
                 ? " after " + Words.count(result.round() + 1, "round")
-                : ", learned from p" + result.learnedFrom();
+                : result.learnedFrom() == process
+                        ? ", read from its journal"
+                        : ", learned from p" + result.learnedFrom();
         return "decided " + StateFields.show(result.value()) + how + ", at " + millis(result.at());
     }
 
@@ -170,7 +172,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         data.put("seed", all.seed());
         Map<String, Object> options = new LinkedHashMap<>();
         setting.texts().forEach((key, text) -> {
-            if (SettingOptions.isOption(key)) {
+            if (SettingOptions.isOption(key) && key.isNamed(List.of(text))) {
                 options.put(key.word(), text);
             }
         });

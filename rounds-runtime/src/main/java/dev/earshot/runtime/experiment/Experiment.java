@@ -47,6 +47,13 @@ public record Experiment(
         return new ExperimentReader(entries, protocols, models).experiment();
     }
 
+    /** The axes that reports and the identity of a folder {@linkplain Key#isNamed name}. */
+    public Map<Key, List<String>> namedAxes() {
+        Map<Key, List<String>> named = new LinkedHashMap<>(axes);
+        named.entrySet().removeIf(axis -> !axis.getKey().isNamed(axis.getValue()));
+        return named;
+    }
+
     /** The keys that have more than one value. */
     public List<Key> varied() {
         return axes.entrySet().stream()

@@ -57,7 +57,7 @@ public enum Key {
             "Who crashes, and when",
             "none",
             "none, processes and times such as p0, p0@50ms, p0@50ms + p1@1s, with p0@50ms..200ms for one that comes"
-                    + " back without its state, or random(every 1s, lasting 200ms)"),
+                    + " back, with its state only if it has a journal, or random(every 1s, lasting 200ms)"),
     /** Which processes pause, and when. */
     PAUSE(
             "pause",
@@ -113,14 +113,28 @@ public enum Key {
             "refused",
             "refused or acknowledged"),
     /** What runs it. */
-    ENGINE("engine", "What runs it", "simulated", "simulated, akka or processes");
+    ENGINE("engine", "What runs it", "simulated", "simulated, akka or processes"),
+    /** Whether simulated processes have journals, and how long a sync takes. */
+    JOURNAL(
+            "journal",
+            "Whether a crashed process comes back with its journal, and how long a sync takes",
+            "none",
+            "none for no journal, or the time of a sync: 0ms, 2ms, uniform(1ms, 9ms), exponential(1ms, mean 4ms),"
+                    + " log-normal(median 5ms, sigma 0.5), pareto(scale 1ms, shape 1.5), measured(FILE, ms), or class:"
+                    + " and the name of a class that implements Delay"),
+    /** When simulated processes stop waiting for a silent one. */
+    SUSPECT_AFTER(
+            "suspect-after",
+            "When rounds stop waiting for a process that is down, paused or cut off",
+            "never",
+            "never, or a time such as 300ms");
 
     /** Keys whose values may name a class or a file. */
-    static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT);
+    static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL);
 
     /** Keys that were added later, and so affect seeds only if they differ from their defaults. */
-    private static final Set<Key> LATER_ADDED =
-            EnumSet.of(DUPLICATION, ORDER, BANDWIDTH, ADVERSARY, PARTITION, PAUSE, COMPUTE, CLOCKS, START);
+    private static final Set<Key> LATER_ADDED = EnumSet.of(
+            DUPLICATION, ORDER, BANDWIDTH, ADVERSARY, PARTITION, PAUSE, COMPUTE, CLOCKS, START, JOURNAL, SUSPECT_AFTER);
 
     private final String word;
     private final String what;
@@ -161,6 +175,19 @@ public enum Key {
                 || this == INSTANCES
                 || value.startsWith("class:")
                 || DelayFile.isNamedBy(value);
+    }
+
+    /** Whether only the simulation has the key. Its column comes after the measurements. */
+    public boolean isOfSimulation() {
+        return this == JOURNAL || this == SUSPECT_AFTER;
+    }
+
+    /**
+     * Whether reports and the identity of a folder name the key, given its values. A key of the simulation alone is left
+     * out unless it is used, so that folders and reports that were made without it stay the same.
+     */
+    public boolean isNamed(List<String> values) {
+        return !isOfSimulation() || !values.equals(List.of(byDefault));
     }
 
     /** Whether the seeds of a run depend on this value. */

@@ -11,6 +11,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.loading.StaleClasses;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -69,6 +70,17 @@ public final class Models {
         return Links.all(delay(text));
     }
 
+    /** How long a sync takes in a group of n; empty if there is no journal. */
+    Optional<Delay> sync(String text, int n) {
+        if (text.equals("none")) {
+            return Optional.empty();
+        } else if (List.of("lan", "regions", "matrix")
+                .contains(NamedValues.of(text).name())) {
+            throw new IllegalArgumentException("that is a network, and a sync takes a time");
+        }
+        return Optional.of(links(text, n).between(0, 0));
+    }
+
     /** The same classes and folder, with no file read yet. */
     Models afresh() {
         return new Models(classes, directory);
@@ -117,6 +129,11 @@ public final class Models {
             return own.get();
         }
         return Policies.timeout(text);
+    }
+
+    /** Whether the text names a user's class. */
+    static boolean namesClass(String text) {
+        return text.startsWith(CLASS);
     }
 
     /** The hash of the file or user class that a parsed text names; empty if it names neither. */

@@ -3,6 +3,7 @@ package dev.earshot.runtime.experiment;
 import dev.earshot.runtime.faults.Adversary;
 import dev.earshot.runtime.faults.Capacity;
 import dev.earshot.runtime.faults.Clocks;
+import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Links;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
@@ -40,7 +42,9 @@ public record Parameters(
         int instances,
         Duration limit,
         boolean synchronous,
-        boolean real) {
+        boolean real,
+        Optional<Delay> sync,
+        Optional<Duration> suspectAfter) {
     private static final Duration BRIEF = Duration.ofSeconds(1);
     private static final int FEW = 50;
 
@@ -74,7 +78,9 @@ public record Parameters(
                 Math.min(instances, FEW),
                 most,
                 synchronous,
-                real);
+                real,
+                sync,
+                suspectAfter);
     }
 
     /** The random choices for one run, drawn before it begins. */
@@ -100,7 +106,9 @@ public record Parameters(
     public <P extends RoundProcess<?, ?>> Simulation<P> simulation(
             Protocol<P> algorithm, Drawn drawn, RandomGenerator random) {
         Faults faults = Faults.seeded(random.nextLong()).network(network).clocks(drawn.clocks());
+        sync.ifPresent(faults::journals);
         Simulation<P> simulation = new Simulation<>(algorithm, n, policy(), faults, random.nextLong());
+        suspectAfter.ifPresent(simulation::suspectAfter);
         simulation.plan(drawn.incidents());
         return simulation;
     }
@@ -167,6 +175,13 @@ public record Parameters(
             Duration limit = read(Key.LIMIT, NamedValues::span);
             String synchrony = read(Key.SYNCHRONY, text -> oneOf(text, "refused", "acknowledged"));
             String engine = read(Key.ENGINE, text -> oneOf(text, "simulated", "akka", "processes"));
+            Optional<Delay> sync = read(Key.JOURNAL, text -> models.sync(text, group));
+            Optional<Duration> suspectAfter = read(
+                    Key.SUSPECT_AFTER,
+                    text -> text.equals("never") ? Optional.empty() : Optional.of(NamedValues.plain(text)));
+            if (engine != null && !engine.equals("simulated")) {
+                requireUnused(engine);
+            }
             if (!problems.isEmpty() || !fits(n, load, instances, limit)) {
                 return null;
             }
@@ -184,7 +199,29 @@ public record Parameters(
                     instances,
                     limit,
                     synchrony.equals("acknowledged"),
-                    !engine.equals("simulated"));
+                    !engine.equals("simulated"),
+                    sync,
+                    suspectAfter);
+        }
+
+        private void requireUnused(String engine) {
+            boolean deployed = engine.equals("processes");
+            requireUnused(
+                    Key.JOURNAL,
+                    deployed
+                            ? "the engine processes always has journals, whose syncs take the time of its disk"
+                            : "the engine akka has no journals");
+            requireUnused(
+                    Key.SUSPECT_AFTER,
+                    deployed
+                            ? "on the engine processes, members suspect silent ones by their heartbeats"
+                            : "the engine akka suspects nobody");
+        }
+
+        private void requireUnused(Key key, String why) {
+            if (!texts.get(key).equals(key.byDefault())) {
+                problems.putIfAbsent(key, why + "; leave " + key.word() + " out, or use the engine simulated");
+            }
         }
 
         private boolean fits(int n, Load load, int instances, Duration limit) {

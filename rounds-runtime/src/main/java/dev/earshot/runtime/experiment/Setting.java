@@ -47,6 +47,15 @@ public final class Setting {
         return texts.get(Key.ENGINE).equals("processes");
     }
 
+    /**
+     * Whether its runs are known not to affect each other. They share the one object of a user's delay or policy, which
+     * may have state.
+     */
+    public boolean sharesNothing() {
+        return protocol().sharesNothing()
+                && Key.WITH_CONTENT.stream().map(texts::get).noneMatch(Models::namesClass);
+    }
+
     /** When a run is given up. */
     public Duration limit() {
         return parameters.limit();
@@ -59,7 +68,7 @@ public final class Setting {
 
     /** A line for each delay file that it reads: its name, and what was read from it. */
     public List<String> filesRead() {
-        return Stream.of(Key.DELAY, Key.LATER_DELAY)
+        return Stream.of(Key.DELAY, Key.LATER_DELAY, Key.JOURNAL)
                 .flatMap(key -> models.summary(texts.get(key), parameters.n()).stream())
                 .distinct()
                 .toList();

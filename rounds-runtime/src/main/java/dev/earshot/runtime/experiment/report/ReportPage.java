@@ -304,7 +304,7 @@ final class ReportPage {
     private void setting() {
         out.append("<h2>Setting</h2>\n");
         open("key", "values");
-        experiment.axes().forEach((key, values) -> row(key.word(), String.join(" · ", values)));
+        experiment.namedAxes().forEach((key, values) -> row(key.word(), String.join(" · ", values)));
         row(
                 "repetitions",
                 experiment.repetitions()

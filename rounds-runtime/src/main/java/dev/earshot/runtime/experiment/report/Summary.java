@@ -113,18 +113,21 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                         .orElse(null));
         data.put("x", experiment.x().word());
         Map<String, Object> axes = new LinkedHashMap<>();
-        experiment.axes().forEach((key, values) -> axes.put(key.word(), values));
+        experiment.namedAxes().forEach((key, values) -> axes.put(key.word(), values));
         data.put("axes", axes);
         data.put("confidence", 0.95);
         data.put("runs", runs());
-        data.put("cells", settings.stream().map(Summary::data).toList());
+        data.put("cells", settings.stream().map(this::data).toList());
         return data;
     }
 
-    private static Map<String, Object> data(SettingSummary setting) {
+    private Map<String, Object> data(SettingSummary setting) {
         Map<String, Object> data = new LinkedHashMap<>();
         Map<String, Object> values = new LinkedHashMap<>();
-        setting.setting().texts().forEach((key, text) -> values.put(key.word(), text));
+        experiment
+                .namedAxes()
+                .keySet()
+                .forEach(key -> values.put(key.word(), setting.setting().texts().get(key)));
         data.put("setting", values);
         data.put("runs", setting.runs().size());
         data.put("instances", setting.instances());

@@ -79,6 +79,11 @@ final class Timeline<P extends RoundProcess<?, ?>> implements SimulatedRun.Watch
     }
 
     @Override
+    public void resumed(Pid p, int round, P process) {
+        started(p, process);
+    }
+
+    @Override
     public void closed(Pid p, int round, PidSet heardOf, Cause cause, P process) {
         boxes.add(new Box(p.index(), round, opened[p.index()], run.now(), heardOf, cause));
         opened[p.index()] = run.now();

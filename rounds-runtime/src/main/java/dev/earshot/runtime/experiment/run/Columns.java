@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The columns of a {@code runs.csv}, found by name. Their order is free, unknown ones are ignored, and a figure without
- * a column is missing.
+ * a column is missing. A key of the simulation alone has its default if it has no column.
  */
 @NullMarked
 public final class Columns {
@@ -38,7 +38,8 @@ public final class Columns {
         }
         for (String name : CURRENT) {
             int index = names.indexOf(name);
-            if (index < 0 && Metric.of(name).map(REQUIRED::contains).orElse(true)) {
+            boolean optional = Rows.LAST_KEYS.stream().map(Rows::column).anyMatch(name::equals);
+            if (index < 0 && Metric.of(name).map(REQUIRED::contains).orElse(!optional)) {
                 throw new IllegalArgumentException("has no column " + name);
             }
             if (index != names.lastIndexOf(name)) {

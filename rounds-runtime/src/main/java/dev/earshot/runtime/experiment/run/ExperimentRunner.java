@@ -148,7 +148,7 @@ public final class ExperimentRunner {
     private Run checked(Run run) throws InterruptedException {
         Setting setting = experiment.settings().get(run.setting());
         Run again = run(setting, run.repetition());
-        if (!Rows.row(again, setting.texts()).equals(Rows.row(run, setting.texts()))) {
+        if (!Rows.row(again, experiment).equals(Rows.row(run, experiment))) {
             throw new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
                     + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
                     + " changed since; choose another folder, or remove that one"));

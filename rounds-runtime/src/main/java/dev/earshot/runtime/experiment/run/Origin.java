@@ -34,7 +34,7 @@ public final class Origin {
     static String of(Experiment experiment, Map<String, String> machine) {
         StringBuilder text =
                 new StringBuilder("experiment: " + experiment.name() + "\nseed: " + experiment.seed() + "\n");
-        experiment.axes().forEach((key, values) -> line(text, key.word(), values));
+        experiment.namedAxes().forEach((key, values) -> line(text, key.word(), values));
         if (experiment.settings().stream()
                 .anyMatch(setting -> setting.parameters().real())) {
             // what is measured in real time is measured of this machine

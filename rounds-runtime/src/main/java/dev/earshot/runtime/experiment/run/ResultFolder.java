@@ -115,7 +115,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
                 }
             });
         }
-        return header.stream().allMatch(Rows.header()::equals)
+        return header.stream().allMatch(Rows.header(experiment)::equals)
                 && experiment.settings().stream()
                         .noneMatch(setting -> setting.parameters().real());
     }
@@ -136,7 +136,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
     }
 
     private String difference(String there, String here) {
-        if (here.startsWith(Origin.CONTENT_OF)) {
+        if (here.startsWith(Origin.CONTENT_OF) && (there.isEmpty() || there.startsWith(Origin.CONTENT_OF))) {
             String name = here.substring(Origin.CONTENT_OF.length(), here.lastIndexOf(": "));
             return folder + " has runs from before " + name + " was changed, which are not to be mixed with new ones;"
                     + " choose another folder, or remove that one";
@@ -192,7 +192,7 @@ final class ResultFolder implements RunStore, AutoCloseable {
     }
 
     private String row(Run run) {
-        return Rows.row(run, experiment.settings().get(run.setting()).texts());
+        return Rows.row(run, experiment);
     }
 
     private void append(String text) throws IOException {
@@ -214,7 +214,8 @@ final class ResultFolder implements RunStore, AutoCloseable {
             AtomicFile.writeLines(
                     folder.resolve(Rows.FILE),
                     Stream.concat(
-                            Stream.of(Rows.header()), runs.values().stream().map(this::row)));
+                            Stream.of(Rows.header(experiment)),
+                            runs.values().stream().map(this::row)));
             log.close();
             Files.delete(folder.resolve(LOG));
         } catch (IOException e) {

@@ -1,11 +1,10 @@
 package dev.earshot.runtime.experiment.run;
 
+import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs as lines of comma-separated values (RFC 4180), one a line, without line breaks in values. */
@@ -13,28 +12,47 @@ public final class Rows {
     /** The file of a folder in which runs are kept. */
     public static final String FILE = "runs.csv";
 
-    private static final int FIRST_METRIC = 3 + Key.values().length;
+    /** The last keys. Their columns follow the measurements, and only an experiment that uses one of them has these. */
+    static final List<Key> LAST_KEYS =
+            Stream.of(Key.values()).filter(Key::isOfSimulation).toList();
+
+    private static final int FIRST_METRIC = 3 + Key.values().length - LAST_KEYS.size();
+    private static final int END_OF_METRICS = FIRST_METRIC + Metric.values().length;
 
     private Rows() {}
 
-    /** The names of the columns. */
+    /** The names of all columns. */
     public static String header() {
-        return Stream.of(
-                        Stream.of("cell", "repetition", "seed"),
-                        Key.words().stream().map(word -> word.replace('-', '_')),
-                        Stream.of(Metric.values()).map(Metric::column))
-                .flatMap(names -> names)
-                .collect(Collectors.joining(","));
+        List<String> names = new ArrayList<>(List.of("cell", "repetition", "seed"));
+        Stream.of(Key.values()).map(Rows::column).forEach(names::add);
+        names.addAll(
+                FIRST_METRIC, Stream.of(Metric.values()).map(Metric::column).toList());
+        return String.join(",", names);
+    }
+
+    /** The names of the columns that the experiment has. */
+    static String header(Experiment experiment) {
+        return hasLastKeys(experiment)
+                ? header()
+                : String.join(",", fields(header()).subList(0, END_OF_METRICS));
+    }
+
+    private static boolean hasLastKeys(Experiment experiment) {
+        return LAST_KEYS.stream().anyMatch(key -> key.isNamed(experiment.axes().get(key)));
+    }
+
+    static String column(Key key) {
+        return key.word().replace('-', '_');
     }
 
     /** The run as a line, without its end. */
-    static String row(Run run, Map<Key, String> texts) {
+    static String row(Run run, Experiment experiment) {
         List<String> fields = new ArrayList<>(List.of("" + run.setting(), "" + run.repetition(), "" + run.seed()));
-        texts.values().forEach(text -> fields.add(quoted(text)));
+        experiment.settings().get(run.setting()).texts().values().forEach(text -> fields.add(quoted(text)));
         for (Metric metric : Metric.values()) {
-            fields.add(number(run.measured().get(metric)));
+            fields.add(FIRST_METRIC + metric.ordinal(), number(run.measured().get(metric)));
         }
-        return String.join(",", fields);
+        return String.join(",", hasLastKeys(experiment) ? fields : fields.subList(0, END_OF_METRICS));
     }
 
     /** Formats a missing value as empty, and a whole number without a decimal point. */
@@ -62,7 +80,7 @@ public final class Rows {
     }
 
     static Optional<Run> run(List<String> fields) {
-        if (fields.size() != FIRST_METRIC + Metric.values().length) {
+        if (fields.size() != END_OF_METRICS && fields.size() != END_OF_METRICS + LAST_KEYS.size()) {
             return Optional.empty();
         }
         try {
@@ -93,7 +111,12 @@ public final class Rows {
     }
 
     static List<String> texts(List<String> fields) {
-        return fields.subList(3, FIRST_METRIC);
+        List<String> texts = new ArrayList<>(fields.subList(3, FIRST_METRIC));
+        for (int i = 0; i < LAST_KEYS.size(); i++) {
+            String text = END_OF_METRICS + i < fields.size() ? fields.get(END_OF_METRICS + i) : "";
+            texts.add(text.isEmpty() ? LAST_KEYS.get(i).byDefault() : text);
+        }
+        return texts;
     }
 
     static List<String> fields(String row) {

@@ -92,7 +92,7 @@ public final class ShardedExperiment {
         for (Setting setting : experiment.settings()) {
             for (Run there : results.of(setting.index(), experiment.repetitions())) {
                 Run here = ofShards.runs(setting.index()).getOrDefault(there.repetition(), there);
-                if (!Rows.row(here, setting.texts()).equals(Rows.row(there, setting.texts()))) {
+                if (!Rows.row(here, experiment).equals(Rows.row(there, experiment))) {
                     throw new BadExperimentException(List.of(folder + " has other figures than the shards for run "
                             + there.repetition() + " of setting " + there.setting()
                             + "; choose another folder, or remove that one"));
