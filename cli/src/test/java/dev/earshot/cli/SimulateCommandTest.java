@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.earshot.runtime.faults.Delay;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +57,73 @@ class SimulateCommandTest {
 
         Golden.compare("simulate-many.txt", ran.both());
         assertThat(simulate(args).both()).isEqualTo(ran.both());
+    }
+
+    @Test
+    void neither_the_sums_nor_the_first_false_claim_depend_on_threads() {
+        for (String command : List.of(
+                "BenOr --n 3 --loss 0.2 --runs 30 --format json",
+                "FloodMin --n 3 -P f=1 --loss 0.03 --synchronous --runs 500")) {
+            Ran alone = simulate((command + " --threads 1").split(" "));
+
+            assertThat(simulate((command + " --threads 3").split(" "))).isEqualTo(alone);
+            assertThat(alone.out()).containsPattern("\"runs\" : 30|found after [1-9][0-9]+ runs");
+        }
+    }
+
+    /** Gives other delays at each call, and notes who calls. */
+    public static final class Counting implements Delay {
+        static final Set<Thread> CALLERS = ConcurrentHashMap.newKeySet();
+        private long calls;
+
+        @Override
+        public long nanos(RandomGenerator random) {
+            CALLERS.add(Thread.currentThread());
+            return 1000 * ++calls;
+        }
+    }
+
+    @Test
+    void runs_that_may_share_state_take_one_thread() {
+        simulate(
+                "LastVoting",
+                "--n",
+                "3",
+                "--runs",
+                "9",
+                "--threads",
+                "3",
+                "--delay",
+                "class:" + Counting.class.getName());
+
+        assertThat(Counting.CALLERS).hasSize(1);
+    }
+
+    @Test
+    void a_process_comes_back_with_its_journal_and_the_run_replays() {
+        Ran ran = simulate("LastVoting --n 3 --journal 1ms --crash p0@7ms..50ms --record run.itf.json".split(" "));
+
+        assertThat(ran.out())
+                .contains("crash p0@7ms..50ms, journal 1ms\n  p0  decided 1 after 8 rounds, at 180.000 ms\n");
+        assertThat(Ran.in(folder, "replay", "run.itf.json").out()).contains("same=true");
+    }
+
+    @Test
+    void a_recovery_breaks_the_assumption_of_a_synchronous_algorithm() {
+        String command = "FloodMin --n 3 -P f=1 --journal 1ms --crash p0@0ms..150ms";
+
+        assertThat(simulate(command.split(" ")).exit()).isEqualTo(3);
+        assertThat(simulate((command + " --synchronous").split(" ")).out())
+                .contains("note: round 1 breaks the assumption \"synchronous-crash(f)\"");
+    }
+
+    @Test
+    void a_run_in_real_time_refuses_a_simulated_journal() {
+        Ran ran = Ran.in(folder, "run", "LastVoting", "--n", "3", "--journal", "1ms");
+
+        assertThat(ran.err())
+                .isEqualTo("error: --journal is for virtual time only; use earshot simulate, or leave it out: with"
+                        + " --processes, each process has a real journal and real heartbeats\n");
     }
 
     @Test

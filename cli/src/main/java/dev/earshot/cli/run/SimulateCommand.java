@@ -45,6 +45,7 @@ import picocli.CommandLine.Option;
         })
 public final class SimulateCommand extends Question implements Shardable {
     private static final int MAX_RUNS = 1_000_000_000;
+    private static final int MAX_THREADS = 4096;
 
     @Mixin
     ProtocolOptions protocol;
@@ -71,6 +72,13 @@ public final class SimulateCommand extends Question implements Shardable {
             description = "How many runs, with as many seeds from --seed on (default: 1).")
     int runs;
 
+    @Option(
+            names = "--threads",
+            paramLabel = "COUNT",
+            converter = OptionValues.Positive.class,
+            description = "How many runs at a time (default: one for each core). Results do not depend on it.")
+    Integer threads;
+
     @Mixin
     WorkersOption workers;
 
@@ -91,6 +99,8 @@ public final class SimulateCommand extends Question implements Shardable {
     protected Answer answer(Console console) throws Exception {
         if (runs > MAX_RUNS) {
             throw new InputException("--runs " + runs + " is too many: the limit is " + MAX_RUNS);
+        } else if (threads != null && threads > MAX_THREADS) {
+            throw new InputException("--threads " + threads + " is too many: the limit is " + MAX_THREADS);
         } else if (seed > Long.MAX_VALUE - runs + 1) {
             throw new InputException("--seed " + seed + " leaves no seeds for " + runs + " --runs: the last one is "
                     + Long.MAX_VALUE + "; begin with a smaller one");
@@ -114,12 +124,14 @@ public final class SimulateCommand extends Question implements Shardable {
         Optional<Shard> shard = sharding.shard(spec);
         Optional<Shards> shards = sharding.merged();
         if (shard.isPresent() || shards.isPresent()) {
-            SimulateSeries<P> series = new SimulateSeries<>(setting, all, runs, this::isInterrupted);
-            if (shard.isPresent()) {
-                return ShardedSeries.run(console, series.study(spec), shard.get(), options.folder, series);
+            try (SimulateSeries<P> series =
+                    new SimulateSeries<>(setting, all, runs, threads(setting), this::isInterrupted)) {
+                if (shard.isPresent()) {
+                    return ShardedSeries.run(console, series.study(spec), shard.get(), options.folder, series);
+                }
+                shards.get().require(series.study(spec));
+                ShardedSeries.merge(shards.get(), series);
             }
-            shards.get().require(series.study(spec));
-            ShardedSeries.merge(shards.get(), series);
         } else {
             simulate(console, setting, all);
         }
@@ -128,33 +140,48 @@ public final class SimulateCommand extends Question implements Shardable {
 
     private <P extends RoundProcess<?, ?>> void simulate(Console console, Setting setting, Simulated<P> all)
             throws InterruptedException {
-        Protocol<P> algorithm = all.protocol();
-        List<Object> values = all.inputs();
         try (ProgressBar progress = new ProgressBar(console, "runs", runs)) {
-            for (int i = 0; i < runs && all.failing().isEmpty() && !isInterrupted(); i = all.runs()) {
-                SingleInstance<P> instance =
-                        SingleInstance.run(setting, algorithm, seed + i, values, this::isInterrupted);
-                if (!isInterrupted() || instance.isDecided()) {
-                    all.add(instance);
-                }
-                progress.done(i + 1);
-                // the first run and a failing one are shown whole, so they are made here
-                if (i == 0 && workers.isGiven() && !instance.isFailing() && !isInterrupted()) {
-                    try (RemoteWorkers remote = workers.connect(console)) {
-                        remote.simulate(setting, values, seed + 1, runs - 1, run -> {
-                            all.add(run);
-                            progress.done(all.runs());
-                            return !isInterrupted();
-                        });
-                    }
+            // the first run and a failing one are shown whole, so they are made here
+            simulateHere(setting, all, 1, progress);
+            if (workers.isGiven() && all.failing().isEmpty() && !isInterrupted()) {
+                try (RemoteWorkers remote = workers.connect(console)) {
+                    remote.simulate(setting, all.inputs(), seed + 1, runs - 1, run -> {
+                        all.add(run);
+                        progress.done(all.runs());
+                        return !isInterrupted();
+                    });
                 }
             }
+            simulateHere(setting, all, runs, progress);
         } catch (RefusedException e) {
             throw new InputException(e.getMessage(), e);
         }
         if (all.runs() == 0) {
             throw new CancellationException("no run had come to its end");
         }
+    }
+
+    /** Adds runs until there are this many, or one fails. */
+    private <P extends RoundProcess<?, ?>> void simulateHere(
+            Setting setting, Simulated<P> all, int end, ProgressBar progress) {
+        int count = end - all.runs() > 1 ? threads(setting) : 1;
+        try (RunsAhead<P> ahead = new RunsAhead<>(all.maker(setting), all.runs(), end, count, this::isInterrupted)) {
+            while (all.runs() < end && all.failing().isEmpty() && !isInterrupted()) {
+                RunsAhead.Made<P> run = ahead.next();
+                if (!run.cutShort() || run.brief().decided().isPresent()) {
+                    all.add(run);
+                }
+                progress.done(all.runs());
+            }
+        }
+    }
+
+    /** Runs that may share state are made one after the other, since they could otherwise depend on the threads. */
+    private int threads(Setting setting) {
+        if (!setting.sharesNothing()) {
+            return 1;
+        }
+        return threads == null ? Runtime.getRuntime().availableProcessors() : threads;
     }
 
     /** Executes what was recorded once more, in lock-step: only what was executed there is shown. */

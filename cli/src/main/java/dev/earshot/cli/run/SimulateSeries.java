@@ -16,11 +16,12 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Simulated runs with consecutive seeds, for shards. */
 @NullMarked
-final class SimulateSeries<P extends RoundProcess<?, ?>> implements Series {
+final class SimulateSeries<P extends RoundProcess<?, ?>> implements Series, AutoCloseable {
     private static final String CODE = CodeIdentity.ofEarshot(SingleInstance.class);
     private static final int STRETCH = 256;
 
@@ -30,10 +31,14 @@ final class SimulateSeries<P extends RoundProcess<?, ?>> implements Series {
     private final Setting setting;
     private final Simulated<P> sum;
     private final int size;
+    private final int threads;
     private final BooleanSupplier interrupted;
+    /** Null until a stretch is made. Stretches follow each other without gaps. */
+    private @Nullable RunsAhead<P> ahead;
 
     /** The runs of the algorithm, inputs and seeds of the sum, to which they are added. */
-    SimulateSeries(Setting setting, Simulated<P> sum, int size, BooleanSupplier interrupted) {
+    SimulateSeries(Setting setting, Simulated<P> sum, int size, int threads, BooleanSupplier interrupted) {
+        this.threads = threads;
         this.setting = setting;
         this.sum = sum;
         this.size = size;
@@ -55,22 +60,28 @@ final class SimulateSeries<P extends RoundProcess<?, ?>> implements Series {
     }
 
     private SingleInstance<P> run(int run) {
-        SingleInstance<P> instance =
-                SingleInstance.run(setting, sum.protocol(), sum.seed() + run, sum.inputs(), interrupted);
+        SingleInstance<P> instance = sum.maker(setting).run(run, interrupted);
+        requireUninterrupted();
+        return instance;
+    }
+
+    private void requireUninterrupted() {
         if (interrupted.getAsBoolean()) {
             throw new CancellationException("nothing is merged");
         }
-        return instance;
     }
 
     @Override
     public Stretch make(int first, int end) {
+        if (ahead == null) {
+            ahead = new RunsAhead<>(sum.maker(setting), first, end, threads, interrupted);
+        }
         // the answer shows the first run of all, so the merge repeats it, and it stands alone
         int most = first == 0 ? 1 : Math.min(STRETCH, end - first);
         List<Brief> runs = new ArrayList<>();
         long characters = 0;
         while (runs.size() < most && characters < MOST_CHARACTERS) {
-            Optional<Brief> run = unlessFailing(first + runs.size());
+            Optional<Brief> run = nextUnlessFailing(ahead);
             if (run.isEmpty()) {
                 return new Stretch(runs.size(), figures(runs), true);
             }
@@ -80,10 +91,11 @@ final class SimulateSeries<P extends RoundProcess<?, ?>> implements Series {
         return new Stretch(runs.size(), figures(runs), false);
     }
 
-    private Optional<Brief> unlessFailing(int run) {
+    private Optional<Brief> nextUnlessFailing(RunsAhead<P> runs) {
         try {
-            SingleInstance<P> instance = run(run);
-            return instance.isFailing() ? Optional.empty() : Optional.of(instance.brief());
+            RunsAhead.Made<P> run = runs.next();
+            requireUninterrupted();
+            return run.isFailing() ? Optional.empty() : Optional.of(run.brief());
         } catch (CancellationException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -133,5 +145,12 @@ final class SimulateSeries<P extends RoundProcess<?, ?>> implements Series {
         SingleInstance<P> instance = run(run);
         sum.add(instance);
         return instance.isFailing();
+    }
+
+    @Override
+    public void close() {
+        if (ahead != null) {
+            ahead.close();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.earshot.cli.run;
 
+import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.run.SingleInstance;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.specs.RoundProcess;
@@ -40,6 +41,14 @@ final class Simulated<P extends RoundProcess<?, ?>> {
         add(instance.brief());
     }
 
+    void add(RunsAhead.Made<P> run) {
+        if (run.whole() == null) {
+            add(run.brief());
+        } else {
+            add(run.whole());
+        }
+    }
+
     void add(SingleInstance.Brief run) {
         runs++;
         mostRounds = Math.max(mostRounds, run.rounds());
@@ -51,6 +60,11 @@ final class Simulated<P extends RoundProcess<?, ?>> {
             results.merge(values, 1, Integer::sum);
         });
         broken += run.brokeAssumption() ? 1 : 0;
+    }
+
+    /** Makes its runs in the setting; they are numbered from 0. */
+    RunsAhead.Maker<P> maker(Setting setting) {
+        return (number, stop) -> SingleInstance.run(setting, protocol, seed + number, inputs, stop);
     }
 
     Protocol<P> protocol() {
