@@ -9,6 +9,7 @@ import dev.earshot.runtime.core.RefusedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -143,6 +144,11 @@ public final class FileDisk implements Disk {
             names.force(true);
         }
         return true;
+    }
+
+    /** The message of a denied access is only the path. */
+    static String reason(IOException e) {
+        return e instanceof AccessDeniedException ? "no permission for " + e.getMessage() : e.getMessage();
     }
 
     @Override

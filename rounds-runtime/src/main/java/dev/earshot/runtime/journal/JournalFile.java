@@ -83,7 +83,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         try {
             disk.read().ifPresent(this::replay);
         } catch (IOException e) {
-            throw new RefusedException("the journal " + disk + " cannot be opened: " + e.getMessage()
+            throw new RefusedException("the journal " + disk + " cannot be opened: " + FileDisk.reason(e)
                     + "; name a folder that this user may read and write");
         } catch (UnreadableException e) {
             throw e.of(disk);
@@ -107,20 +107,11 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
 
     private void read(byte[] record, int offset) {
         ByteReader in = ByteReader.ofOwn(record);
-        try {
-            if (offset == 0) {
-                stored = JournalHeader.read(in, header.identity());
-                header = header.after(stored);
-            }
-            state.readPositionAndNote(stored.format(), in);
-            state.readGroups(in, offset == 0, codecs.decoder(stored.format()));
-        } catch (UnreadableException e) {
-            throw e;
-        } catch (RuntimeException e) {
-            // the bytes of another type can also break a constructor
-            throw UnreadableException.ofOtherCode(
-                    stored == null ? "the member that wrote it" : stored.owner(), offset, e.getMessage());
+        if (offset == 0) {
+            stored = JournalHeader.read(in, header.identity());
+            header = header.after(stored);
         }
+        state.read(stored, offset, in, codecs.decoder(stored.format()));
     }
 
     /** What an operator should know of the opening. Each continues "p0 ", and is true after the first sync. */
@@ -232,7 +223,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
         try {
             log.append(out.take(), () -> state.checkpoint(header, codecs));
         } catch (IOException e) {
-            failure = new RefusedException("the journal " + disk + " cannot be written: " + e.getMessage()
+            failure = new RefusedException("the journal " + disk + " cannot be written: " + FileDisk.reason(e)
                     + "; the process stops, and all that it has told is kept;"
                     + " start it again when the disk works and has room");
             throw failure;

@@ -34,8 +34,20 @@ record JournalHeader(int format, String release, int process, Identity identity)
         return new JournalHeader(Sectors.FORMAT, RELEASE, process, identity);
     }
 
-    /** Reads a header. An identity that equals the expected one is not parsed. */
+    /**
+     * Reads a header. An identity that equals the expected one is not parsed.
+     *
+     * @throws UnreadableException if there is none
+     */
     static JournalHeader read(ByteReader in, @Nullable Identity expected) {
+        try {
+            return parse(in, expected);
+        } catch (MalformedException e) {
+            throw UnreadableException.ofUnknownOwner(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static JournalHeader parse(ByteReader in, @Nullable Identity expected) {
         int format = in.readByte();
         if (format == 1) {
             Matcher owner = OWNER.matcher(readText(in));

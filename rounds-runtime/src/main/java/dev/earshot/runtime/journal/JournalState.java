@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** What the records of a journal add up to, and their layout after the header. */
 @NullMarked
@@ -35,17 +36,23 @@ final class JournalState {
         return Collections.unmodifiableSortedMap(groups);
     }
 
-    /** Reads the part of a record that needs no classes. */
-    void readPositionAndNote(int format, ByteReader in) {
-        position = format == 1 ? 0 : in.readNumber(1, Long.MAX_VALUE);
-        byte[] newer = in.readBytes();
-        note = newer.length == 0 ? note : newer;
-    }
-
-    /** Reads the rest of that record. */
-    void readGroups(ByteReader in, boolean isCheckpoint, JournalCodecs.Decoder decoder) {
-        while (in.remaining() > 0) {
-            group((int) in.readNumber(0, Integer.MAX_VALUE)).read(in, isCheckpoint, decoder);
+    /**
+     * Reads a record, or what follows the header in a checkpoint.
+     *
+     * @param decoder null to read only the position and the note
+     * @throws UnreadableException if the bytes do not fit the decoder
+     */
+    void read(JournalHeader stored, int offset, ByteReader in, JournalCodecs.@Nullable Decoder decoder) {
+        try {
+            position = stored.format() == 1 ? 0 : in.readNumber(1, Long.MAX_VALUE);
+            byte[] newer = in.readBytes();
+            note = newer.length == 0 ? note : newer;
+            while (decoder != null && in.remaining() > 0) {
+                group((int) in.readNumber(0, Integer.MAX_VALUE)).read(in, offset == 0, decoder);
+            }
+        } catch (RuntimeException e) {
+            // beside malformed bytes, those of another type can break a constructor
+            throw UnreadableException.ofOtherCode(stored.owner(), offset, String.valueOf(e.getMessage()));
         }
     }
 

@@ -38,6 +38,13 @@ final class UnreadableException extends RuntimeException {
                         + "); keep the journal, and use the classes of " + owner);
     }
 
+    static UnreadableException ofUnknownOwner(String how) {
+        return new UnreadableException(
+                -1,
+                "has the right checksums, but this Earshot cannot tell whose it is (" + how
+                        + "); keep the journal, and use the program that wrote it");
+    }
+
     static UnreadableException ofOtherProcess(String owner, String opener) {
         return new UnreadableException(
                 -1,
