@@ -3,7 +3,9 @@ package dev.earshot.benchmarks;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.journal.FileDisk;
+import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.policy.RoundPolicy;
@@ -138,18 +140,20 @@ public final class Clustered {
     private static <P extends RoundProcess<?, ?>> void recovery(Protocol<P> protocol) throws IOException {
         ProcessContext<P> context =
                 ProcessContext.of(protocol, 3, Pid.of(1), RoundPolicy.timeout(Duration.ofSeconds(1)));
+        Identity identity = Identity.of("recovery", 3, 1, protocol, Integer.class);
+        JournalCodecs codecs = JournalCodecs.of(protocol, Integer.class);
         P process = protocol.make();
         for (int live : List.of(1_000, 10_000, 100_000, 1_000_000)) {
             Path folder = Files.createTempDirectory("earshot-recovery");
             try (FileDisk disk = new FileDisk(folder)) {
-                JournalFile<P> file = new JournalFile<>(disk, "p1", context, Integer.class, 1);
+                JournalFile<P> file = new JournalFile<>(disk, identity, context, codecs, 1, JournalFile.FILE_BYTES);
                 Journal<P> journal = file.of(0);
                 IntStream.rangeClosed(1, live).forEach(instance -> journal.state(instance, 0, process));
                 journal.keep();
             }
             long start = System.nanoTime();
             try (FileDisk disk = new FileDisk(folder)) {
-                JournalFile<P> file = new JournalFile<>(disk, "p1", context, Integer.class, 1);
+                JournalFile<P> file = new JournalFile<>(disk, identity, context, codecs, 1, JournalFile.FILE_BYTES);
                 file.keep();
                 int found = file.recovered(0).live().size();
                 System.out.printf(

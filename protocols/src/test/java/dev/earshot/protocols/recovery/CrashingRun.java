@@ -6,6 +6,8 @@ import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.member.Batch;
@@ -52,12 +54,15 @@ final class CrashingRun<P extends RoundProcess<?, ?>> {
         SEND_TWICE_DIFFERENTLY
     }
 
+    private static final Identity OWNER = Identity.ofText("'run' (n=3, Any, fingerprint 0000000000000000)");
+
     private record Sent(int from, int to, Batch batch) {}
 
     final List<MemoryDisk> disks = Stream.generate(MemoryDisk::new).limit(N).toList();
     int recoveries;
 
     private final Protocol<P> protocol;
+    private final JournalCodecs codecs;
     private final Mutant mutant;
     private final SplittableRandom random;
     private final List<Object> inputs;
@@ -73,6 +78,7 @@ final class CrashingRun<P extends RoundProcess<?, ?>> {
 
     CrashingRun(Protocol<P> protocol, Mutant mutant, long seed) {
         this.protocol = protocol;
+        this.codecs = JournalCodecs.of(protocol, Integer.class);
         this.mutant = mutant;
         this.random = new SplittableRandom(seed);
         this.inputs = new ArrayList<>(protocol.someInputs(N));
@@ -136,7 +142,7 @@ final class CrashingRun<P extends RoundProcess<?, ?>> {
     private void boot(int p) {
         boolean again = members.get(p) != null;
         ProcessContext<P> context = ProcessContext.of(protocol, N, Pid.of(p), POLICY);
-        JournalFile<P> file = new JournalFile<>(disks.get(p), "p" + p, context, Integer.class, 4);
+        JournalFile<P> file = new JournalFile<>(disks.get(p), OWNER, context, codecs, 4, 32 << 10);
         MemberMachine<P> member = new MemberMachine<>(
                 context,
                 Faults.seeded(0).from(Pid.of(p), N),

@@ -50,20 +50,6 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
 
     private RefusedException failure;
 
-    /** For an owner that is only a text. */
-    public JournalFile(Disk disk, String owner, ProcessContext<P> context, Class<?> values, int results) {
-        this(
-                disk,
-                Identity.ofText(
-                        owner.contains(" of ")
-                                ? owner.substring(owner.indexOf(" of ") + 4)
-                                : "'' (n=1, , fingerprint 0000000000000000)"),
-                context,
-                JournalCodecs.of(context.protocol(), values),
-                results,
-                FILE_BYTES);
-    }
-
     /**
      * Reads what is on the disk, and writes nothing. The first sync replaces the file by one of the current format.
      *
