@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,7 +44,7 @@ class FrozenJournalsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1})
+    @ValueSource(ints = {1, 2})
     void each_journal_holds_what_its_release_read_in_it_also_after_it_is_written_anew(int format) throws IOException {
         for (FrozenGroup group : FrozenGroup.values()) {
             Path journals = group.unpack(format, folder);
@@ -73,7 +74,7 @@ class FrozenJournalsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1})
+    @ValueSource(ints = {1, 2})
     void without_the_coordinator_the_others_decide_what_they_had_voted_for(int format) throws Exception {
         Path journals = start(FrozenGroup.VOTES, format, 1, 2);
 
@@ -92,8 +93,9 @@ class FrozenJournalsTest {
         }
     }
 
+    @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(ints = {1})
+    @ValueSource(ints = {1, 2})
     void parameters_waiting_rounds_and_records_resume(int format) throws Exception {
         start(FrozenGroup.PARAMETERS, format, 0, 1, 2);
         assertThat(List.of(decide(0, 1, 9), decide(0, 2, 9), decide(0, 3, 9))).containsOnly(10);
@@ -112,8 +114,9 @@ class FrozenJournalsTest {
         }
     }
 
+    @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(ints = {1})
+    @ValueSource(ints = {1, 2})
     void a_new_incarnation_keeps_its_floor_and_a_torn_tail_loses_no_vote(int format) throws Exception {
         start(FrozenGroup.REBORN, format, 1, 2);
         assertThat(members.get(2).status().toCompletableFuture().get().floor()).isEqualTo(2);
