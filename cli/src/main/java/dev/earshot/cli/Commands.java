@@ -1,6 +1,7 @@
 package dev.earshot.cli;
 
 import dev.earshot.cli.deploy.CertificatesCommand;
+import dev.earshot.cli.deploy.JournalCommand;
 import dev.earshot.cli.deploy.NodeCommand;
 import dev.earshot.cli.deploy.StatusCommand;
 import dev.earshot.cli.deploy.WorkerCommand;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Option;
             NodeCommand.class,
             ProposeCommand.class,
             StatusCommand.class,
+            JournalCommand.class,
             CertificatesCommand.class,
             WorkerCommand.class,
             NewCommand.class,
