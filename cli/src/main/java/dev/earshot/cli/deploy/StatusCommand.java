@@ -9,6 +9,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.client.Contact;
+import dev.earshot.runtime.wire.Greeting;
 import dev.earshot.runtime.wire.MemberStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -41,12 +43,13 @@ public final class StatusCommand extends Question {
     @Override
     protected Answer answer(Console console) {
         GroupConfig group = GroupFileOptions.read(console, file);
-        List<Contact> contacts = Contact.all(group, insecure.allowed);
+        var answers = dev.earshot.runtime.client.Answer.ofAll(group, insecure.allowed);
+        List<Contact> contacts = answers.stream().map(it -> it.contact()).toList();
         Contact.refuseMisfit(contacts);
-        return answer(contacts);
+        return answer(contacts, answers.stream().map(it -> it.greeting()).toList());
     }
 
-    static Answer answer(List<Contact> contacts) {
+    static Answer answer(List<Contact> contacts, List<Optional<Greeting>> greetings) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
                 "process",
@@ -78,6 +81,10 @@ public final class StatusCommand extends Question {
                 put(contact.status().get(), data);
                 List<String> silent = unheard(p, contact.status().get());
                 data.put("unheard", silent);
+                greetings.get(p).ifPresent(greeting -> {
+                    data.put("release", greeting.release().orElse(null));
+                    data.put("wire", greeting.wire());
+                });
                 unheard += silent.size();
                 if (!silent.isEmpty()) {
                     remarks.append("p" + p + " does not hear " + String.join(", ", silent) + "\n");
@@ -90,6 +97,11 @@ public final class StatusCommand extends Question {
             rows.add(row);
             members.add(data);
         }
+        List<String> notes = VersionNotes.of(greetings);
+        notes.forEach(note -> remarks.append("note: " + note + "\n"));
+        Map<String, Object> all = new LinkedHashMap<>();
+        all.put("members", members);
+        all.put("notes", notes);
         Map<String, Object> summary = new LinkedHashMap<>();
         summary.put("members", contacts.size());
         summary.put("up", up);
@@ -97,7 +109,7 @@ public final class StatusCommand extends Question {
         return new Answer(
                 up == contacts.size() && unheard == 0 ? Exit.HOLDS : Exit.UNDECIDED,
                 Table.of(rows) + remarks,
-                Map.of("members", members),
+                all,
                 summary);
     }
 

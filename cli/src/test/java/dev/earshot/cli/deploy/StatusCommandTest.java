@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.client.Contact;
+import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.wire.Greeting;
 import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -20,9 +25,50 @@ class StatusCommandTest {
         return new Contact(Optional.of(new MemberStatus(true, 0, 0, 0, 0, -1, -1, 0, 0, peers)), "", false);
     }
 
+    private static Answer status(Contact... contacts) {
+        return StatusCommand.answer(List.of(contacts), Collections.nCopies(contacts.length, Optional.empty()));
+    }
+
+    private static Answer status(Greeting first, Greeting second) {
+        return StatusCommand.answer(List.of(up(0, 10), up(10, 0)), List.of(Optional.of(first), Optional.of(second)));
+    }
+
+    private static Greeting ofWire1(int process, int n, String fingerprint) {
+        return new Greeting("p" + process + " of 'demo' (n=" + n + ", LastVoting<Integer>, fingerprint "
+                + fingerprint.repeat(16) + ")");
+    }
+
+    @Test
+    void members_that_run_the_same_have_no_note() {
+        assertThat(status(ofWire1(0, 2, "a"), ofWire1(1, 2, "a")).text()).doesNotContain("note");
+    }
+
+    @Test
+    void another_release_and_other_class_files_are_only_notes() {
+        Identity identity = Identity.of("demo", 2, 1, Protocol.of(LastVoting<Integer>::new), Integer.class);
+        Greeting upgraded = new Greeting(Greeting.of(0, identity).text().replaceFirst("release=.*", "release=9.9"));
+
+        Answer answer = status(upgraded, ofWire1(1, 2, "a"));
+
+        assertThat(answer.exit()).isEqualTo(Exit.HOLDS);
+        assertThat(answer.text())
+                .contains("\nnote: p1 runs an earlier Earshot with wire 1, and p0 runs Earshot 9.9 with wire 2\n")
+                .contains("\nnote: compared with p0, p1 has other class files");
+        assertThat(answer.data().toString()).contains("release=9.9, wire=2", "release=null, wire=1");
+    }
+
+    @Test
+    void a_member_that_does_not_fit_or_cannot_be_understood_is_named() {
+        assertThat(status(ofWire1(0, 2, "a"), ofWire1(1, 3, "a")).text())
+                .contains("note: p1 (there) does not fit p0 (here): n is `2` here and `3` there");
+        assertThat(status(new Greeting("p0 of x\nidentity=?"), ofWire1(1, 2, "a"))
+                        .text())
+                .endsWith("\nnote: p0 does not say what it runs: the identity in its greeting is not Base64\n");
+    }
+
     @Test
     void a_group_in_which_all_hear_all_is_sound() {
-        Answer answer = StatusCommand.answer(List.of(up(0, 900, 3000), up(10, 0, 20), up(30, 40, 0)));
+        Answer answer = status(up(0, 900, 3000), up(10, 0, 20), up(30, 40, 0));
 
         assertThat(answer.exit()).isEqualTo(Exit.HOLDS);
         assertThat(answer.summary()).hasToString("{members=3, up=3, unheard=0}");
@@ -31,7 +77,7 @@ class StatusCommandTest {
 
     @Test
     void a_silence_in_one_direction_is_named_although_all_are_up() {
-        Answer answer = StatusCommand.answer(List.of(up(0, 900, 3001), up(10, 0, 20), up(30, 40, 0)));
+        Answer answer = status(up(0, 900, 3001), up(10, 0, 20), up(30, 40, 0));
 
         assertThat(answer.exit()).isEqualTo(Exit.UNDECIDED);
         assertThat(answer.summary()).hasToString("{members=3, up=3, unheard=1}");
@@ -41,7 +87,7 @@ class StatusCommandTest {
 
     @Test
     void a_member_that_was_never_heard_is_unheard() {
-        Answer answer = StatusCommand.answer(List.of(up(0, 10, 20), up(10, 0, 20), up(-1, -1, 0)));
+        Answer answer = status(up(0, 10, 20), up(10, 0, 20), up(-1, -1, 0));
 
         assertThat(answer.exit()).isEqualTo(Exit.UNDECIDED);
         assertThat(answer.text()).endsWith("\np2 does not hear p0, p1\n");
