@@ -51,6 +51,8 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final Suspicion suspicion;
     /** How many rounds were closed on suspicion. */
     long hastened;
+    /** The index of the coordinator that was asked for last. */
+    int named;
 
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script) {
         this.protocol = protocol;
@@ -203,11 +205,14 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     }
 
     /** The processes in turn, without a division for the first turn, where most instances stay. */
-    private static Coordinators turns(int n) {
+    private Coordinators turns(int n) {
         Pid[] pids = new Pid[n];
         for (int p = 0; p < n; p++) {
             pids[p] = Pid.of(p);
         }
-        return number -> pids[number >= 0 && number < n ? number : Math.floorMod(number, n)];
+        return number -> {
+            named = number >= 0 && number < n ? number : Math.floorMod(number, n);
+            return pids[named];
+        };
     }
 }

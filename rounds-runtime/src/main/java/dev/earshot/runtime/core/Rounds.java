@@ -1,5 +1,6 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -44,8 +45,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private boolean expired;
     /** Whether others may wonder where this process is: its last round ran out of time. */
     private boolean announce;
-    /** How many rounds have closed on suspicion. */
-    private int hastened;
+    /** The coordinator that {@code enough} named last, and the round after its phase. */
+    private int coordinator;
+
+    private int coordinatesUntil;
 
     Rounds(ProcessContext<P> context, Effects effects, ProcessHost<P> host) {
         this.context = context;
@@ -78,7 +81,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         expired = false;
         timing.clear();
         announce = false;
-        hastened = 0;
+        coordinatesUntil = 0;
         running = null;
         status = Status.NEW;
     }
@@ -353,7 +356,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
                 break;
             }
             if (hasty) {
-                hastened++;
                 context.hastened++;
                 quickLeft = context.quick;
             }
@@ -391,14 +393,28 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private boolean waitsInVain() {
         PidSet suspected = effects.suspected();
         Suspicion suspicion = context.suspicion;
-        if (!suspicion.applies(suspected) || hastened >= suspicion.budget || afterwards.isQuiet()) {
+        if (!suspicion.applies(suspected) || current >= suspicion.horizon || afterwards.isQuiet()) {
             return false;
         }
         running = "enough";
         boolean vain = suspicion.awaitsOnlySuspects(suspected, others, current)
-                || suspicion.lacksCoordinator(suspected, host.process(), inbox, outbound);
+                || suspicion.isIdle(suspected, inbox, outbound) && isCoordinatorIn(suspected);
         running = null;
         return vain;
+    }
+
+    /** The coordinator is the one that the process declares, or else one that {@code enough} asks for in this phase. */
+    private boolean isCoordinatorIn(PidSet suspected) {
+        if (host.process() instanceof CoordinatedProcess<?, ?> coordinated) {
+            return suspected.contains(coordinated.coord());
+        }
+        context.named = -1;
+        host.enough(inbox.mailbox());
+        if (context.named >= 0) {
+            coordinator = context.named;
+            coordinatesUntil = current - kind + host.roundsPerPhase();
+        }
+        return current < coordinatesUntil && suspected.contains(coordinator);
     }
 
     private void close(Cause cause) {

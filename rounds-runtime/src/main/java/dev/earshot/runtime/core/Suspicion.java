@@ -1,9 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.Closing;
-import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,10 +15,10 @@ final class Suspicion {
     private final int self;
 
     /**
-     * At most this many rounds of an instance close on suspicion: a phase for each process. Later ones run as if nobody
-     * were suspected. So wrong suspicions cannot spoil every phase, and nobody spins through rounds.
+     * Only rounds below this one close on suspicion: a phase for each process. Later ones run as if nobody were
+     * suspected. So wrong suspicions cannot spoil every phase, and nobody spins through rounds.
      */
-    final long budget;
+    final long horizon;
 
     Suspicion(ProcessContext<?> context) {
         this.n = context.n;
@@ -29,7 +27,7 @@ final class Suspicion {
                 && context.enforced == null
                 && context.script == null
                 && context.policy.closing().rule() != Closing.Rule.TIMEOUT_ONLY;
-        this.budget = allowed ? (long) n * context.protocol.rounds().size() : 0;
+        this.horizon = allowed ? (long) n * context.protocol.rounds().size() : 0;
     }
 
     boolean isCutOff(PidSet suspected) {
@@ -38,7 +36,7 @@ final class Suspicion {
 
     /** A process that suspects half of the group is probably cut off itself, and gains nothing by haste. */
     boolean applies(PidSet suspected) {
-        return !suspected.isEmpty() && budget > 0 && !isCutOff(suspected);
+        return !suspected.isEmpty() && horizon > 0 && !isCutOff(suspected);
     }
 
     /** Whether each other process is suspected, or has said what it has to say in the round. */
@@ -52,15 +50,12 @@ final class Suspicion {
     }
 
     /**
-     * Whether the round is idle for want of its coordinator: that is suspected, nothing has come, and this process has
-     * sent to nobody else. The others then presumably have nothing to send either. Asking them would cost a message
-     * delay and a sync in each round, and would make a live coordinator catch up before it has its quorum.
+     * Whether nothing has come in the round, and this process has sent to suspects at most. If the coordinator is
+     * suspected too, the others presumably have nothing to send either. Asking them would cost a message delay and a sync
+     * in each round, and would make a live coordinator catch up before it has its quorum.
      */
-    boolean lacksCoordinator(PidSet suspected, RoundProcess<?, ?> process, Inbox inbox, Outbound outbound) {
-        return inbox.size() == 0
-                && process instanceof CoordinatedProcess<?, ?> coordinated
-                && outbound.isOnlyFor(suspected)
-                && suspected.contains(coordinated.coord());
+    boolean isIdle(PidSet suspected, Inbox inbox, Outbound outbound) {
+        return inbox.size() == 0 && outbound.isOnlyFor(suspected);
     }
 
     /** Whether each other process is suspected or has its result. */

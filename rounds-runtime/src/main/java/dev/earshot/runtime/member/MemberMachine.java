@@ -277,13 +277,17 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
 
     /**
      * Says which processes have long been silent. Rounds stop waiting for them, if the algorithm allows any heard-of
-     * sets. A process stays suspected until the next call, a batch from it, or a crash here. A wrong suspicion costs time,
+     * sets. A process stays suspected until the next call, a batch from it, or a crash here. A wrong suspicion, or one that the others do not share, costs time,
      * never safety. A process that suspected half of the group or more, and then fewer, begins its back-off anew.
      * Running instances notice at the next {@link #tick}.
      */
     public void suspect(PidSet silent, long now) {
         turn.at(now);
         if (up && !silent.equals(turn.suspected())) {
+            if (silent.bound() > context.n() || silent.contains(self())) {
+                throw new IllegalArgumentException(context.self() + " cannot suspect " + silent
+                        + "; it suspects only others of p0..p" + (context.n() - 1));
+            }
             boolean back = context.isCutOff(turn.suspected()) && !context.isCutOff(silent);
             turn.suspect(silent);
             if (live.size() > 0 && (back || !silent.isEmpty())) {

@@ -51,6 +51,10 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         }
         RoundMachine<P> machine = turn.of(it);
         long clock = turn.clock();
+        if (it.result != null && !it.gone.isEmpty() && asks(kind) && round >= machine.round() && context.tells()) {
+            // those that remain may be too few to take the sender through further rounds
+            outbox.post(from, Batch.TOLD, number, 0, it.result, turn.now());
+        }
         if (kind < Batch.PRESENT) {
             machine.received(from, round, PROGRESS[kind - Batch.ROUND], arriving(it, from, round, payload), clock);
         } else if (kind < Batch.DONE) {
@@ -82,6 +86,12 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /** Whether the sender is in a round and has no result. */
+    private static boolean asks(byte kind) {
+        return kind == Batch.ROUND + SenderStatus.WORKING.ordinal()
+                || kind == Batch.PRESENT + SenderStatus.WORKING.ordinal();
+    }
+
     private void notLive(int from, byte kind, long number, int round, Object payload) {
         if (!live.used().contains(number)) {
             heardOf.accept(number);
@@ -93,8 +103,7 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
             return;
         }
         Object result = live.result(number);
-        boolean asks = kind == Batch.ROUND + SenderStatus.WORKING.ordinal()
-                || kind == Batch.PRESENT + SenderStatus.WORKING.ordinal();
+        boolean asks = asks(kind);
         if (result != null && asks && context.tells()) {
             outbox.post(from, Batch.TOLD, number, 0, result, turn.now());
             return;

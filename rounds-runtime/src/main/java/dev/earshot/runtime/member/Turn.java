@@ -7,6 +7,7 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
 import java.util.function.LongUnaryOperator;
@@ -167,6 +168,12 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
 
     @Override
     public void ended(End reason) {
+        if (reason == End.LINGERED) {
+            // a suspect may hear this process, and be unable to ask it
+            for (Pid q : suspected) {
+                outbox.post(q.index(), Batch.TOLD, current.number, 0, current.result, now);
+            }
+        }
         if (reason != End.CRASHED) {
             unsynced = true;
             journal.ended(current.number);
