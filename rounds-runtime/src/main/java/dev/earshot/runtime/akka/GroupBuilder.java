@@ -28,6 +28,9 @@ public final class GroupBuilder<I, O> {
     final Protocol<?> protocol;
     RoundPolicy policy = RoundPolicy.of(TimeoutPolicy.backoff(Duration.ofMillis(50), 1.5, Duration.ofSeconds(2)));
     Faults faults = Faults.seeded(0);
+    /** Null for never. */
+    Duration suspectAfter = Duration.ofSeconds(1);
+
     long seed;
     int threads = 1;
     boolean recorded;
@@ -67,6 +70,24 @@ public final class GroupBuilder<I, O> {
     /** What happens to messages from the start. */
     public GroupBuilder<I, O> faults(Faults network) {
         faults = Objects.requireNonNull(network, "faults");
+        return this;
+    }
+
+    /**
+     * Rounds stop waiting for a process that has been {@linkplain Group#crash down} for this long, if the algorithm
+     * allows any heard-of sets; a second by default.
+     */
+    public GroupBuilder<I, O> suspectAfter(Duration silence) {
+        if (silence.isNegative()) {
+            throw new IllegalArgumentException("suspectAfter = " + silence + "; it is zero or longer");
+        }
+        suspectAfter = silence;
+        return this;
+    }
+
+    /** Rounds wait for a process that is down until their timeouts, however long it has been down. */
+    public GroupBuilder<I, O> neverSuspect() {
+        suspectAfter = null;
         return this;
     }
 
@@ -142,6 +163,10 @@ public final class GroupBuilder<I, O> {
      */
     public Group<I, O> start() {
         ProcessContext.check(protocol, n, policy);
+        if (faults.journals().isPresent()) {
+            throw new RefusedException(
+                    "a group in one JVM has no journals; simulate crash-recovery with Simulation, or deploy members");
+        }
         return Group.start(this, protocol);
     }
 }

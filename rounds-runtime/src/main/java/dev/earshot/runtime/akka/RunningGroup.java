@@ -39,6 +39,9 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     private final AtomicReference<Looked> looked = new AtomicReference<>(Looked.NOTHING);
     private final Object proposing = new Object();
     private final Intake<P> intake;
+    private final CrashDetector detector;
+    /** Null for never. */
+    private final Duration suspectAfter;
 
     private long last;
     private volatile boolean stopped;
@@ -50,8 +53,13 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         this.protocol = protocol;
         this.faults = settings.faults;
         this.n = settings.n;
+        this.suspectAfter = settings.suspectAfter;
         this.mailboxes = new Mailboxes<>(n, settings.mailBound);
         this.intake = new Intake<>(n, Intake.PART, mailboxes::everybody);
+        this.detector = new CrashDetector(
+                n,
+                silent -> mailboxes.everybody(
+                        (member, now) -> member.suspect(silent.without(Pid.of(member.self())), now)));
         this.actors = actors();
     }
 
@@ -197,13 +205,24 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     }
 
     void crash(Pid p) {
-        inOrder(checked(p), (member, now) -> member.crash());
+        int process = checked(p);
+        synchronized (proposing) {
+            Runnable suspect = detector.crashed(p);
+            inOrder(process, (member, now) -> {
+                member.crash();
+                // counted from here, so that its last messages cannot come later and clear the suspicion
+                if (suspectAfter != null) {
+                    actors.after(suspectAfter, suspect);
+                }
+            });
+        }
     }
 
     void restart(Pid p) {
         synchronized (proposing) {
             long lastNumber = last;
             inOrder(checked(p), (member, now) -> member.restart(lastNumber));
+            detector.restarted(p);
         }
     }
 

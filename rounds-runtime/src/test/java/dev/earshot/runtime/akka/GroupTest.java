@@ -65,6 +65,58 @@ class GroupTest {
     }
 
     @Test
+    void rounds_stop_waiting_for_a_process_that_is_down_and_wait_for_it_once_it_is_back() {
+        try (Group<Integer, Integer> group = Group.of(3, LAST_VOTING)
+                .policy(LONG)
+                .suspectAfter(Duration.ZERO)
+                .recorded()
+                .start()) {
+            group.crash(Pid.of(0));
+            Decisions<Integer> without = await(group.propose(List.of(0, 1, 2)));
+            group.restart(Pid.of(0));
+            Decisions<Integer> with = await(group.propose(List.of(0, 1, 2)));
+
+            assertThat(without.record().orElseThrow().processes().get(1).rounds())
+                    .hasSizeGreaterThanOrEqualTo(8);
+            assertThat(with.outcomes())
+                    .allSatisfy(outcome -> assertThat(outcome.value()).isPresent());
+            assertThat(with.record()
+                            .orElseThrow()
+                            .processes()
+                            .get(1)
+                            .rounds()
+                            .get(1)
+                            .heardOf())
+                    .contains(Pid.of(0));
+        }
+    }
+
+    @Test
+    void a_crash_that_is_over_raises_no_suspicion() {
+        List<PidSet> told = new ArrayList<>();
+        CrashDetector detector = new CrashDetector(3, told::add);
+        Runnable brief = detector.crashed(Pid.of(0));
+        detector.restarted(Pid.of(0));
+        brief.run();
+        detector.crashed(Pid.of(1)).run();
+        detector.restarted(Pid.of(1));
+
+        assertThat(told).containsExactly(PidSet.of(Pid.of(1)), PidSet.empty());
+    }
+
+    @Test
+    void journals_and_a_negative_silence_are_refused() {
+        GroupBuilder<Integer, Integer> builder =
+                Group.of(3, LAST_VOTING).faults(Faults.seeded(0).journals(Delay.of(Duration.ofMillis(1))));
+
+        assertThatThrownBy(builder::start)
+                .hasMessage(
+                        "a group in one JVM has no journals; simulate crash-recovery with Simulation, or deploy members");
+        assertThatThrownBy(() -> builder.suspectAfter(Duration.ofSeconds(-1)))
+                .hasMessage("suspectAfter = PT-1S; it is zero or longer");
+    }
+
+    @Test
     void a_group_decides_one_of_its_inputs_and_all_agree() {
         try (Group<String, String> group =
                 Group.of(3, () -> new ToyLastVoting<String>()).start()) {
