@@ -105,6 +105,10 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
      * @throws ProtocolException if the code of an assumption or condition threw
      */
     void round(Lockstep<P> run, List<Closed> closed) {
+        if (asked.isEmpty() && protocol.spec().assumptions().isEmpty()) {
+            // no code of the author would run
+            return;
+        }
         run.reading("an assumption or condition of " + protocol.name(), () -> {
             ask(run, closed);
             return null;
