@@ -1,0 +1,178 @@
+package dev.earshot.protocols.simulation;
+
+import static dev.earshot.protocols.simulation.Agenda.MILLISECOND;
+import static dev.earshot.protocols.simulation.Agenda.SECOND;
+
+import dev.earshot.protocols.simulation.Coverage.Path;
+import dev.earshot.protocols.simulation.Violation.Check;
+import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Wire;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Ends all faults, and checks that the group then heals and decides within the bounds. */
+final class Progress {
+    /** From the last start of a member, or the end of the faults, until all hear all. */
+    static final long LINKING = 3 * SECOND;
+    /** From then until each member has each result that is owed, if no instance is open. */
+    static final long DECIDING = 30 * SECOND;
+    /** More for each open instance: a full member lets an instance wait for 2 s before it gives way. */
+    static final long PER_INSTANCE = 4 * SECOND;
+
+    private static final long RETRY = 250 * MILLISECOND;
+
+    private record Debt(int member, Name name) {}
+
+    private final World world;
+    private final Set<Debt> debts = new LinkedHashSet<>();
+    /** By member: the proposals that have met BUSY, and whether each is new. */
+    private final List<TreeMap<Name, Boolean>> rejected = new ArrayList<>();
+
+    Progress(World world) {
+        this.world = world;
+        world.hosts.forEach(host -> rejected.add(new TreeMap<>()));
+    }
+
+    void check() {
+        world.transcript.say(() -> "all faults end");
+        world.network.heal();
+        world.clients.stop();
+        for (Host host : world.hosts) {
+            host.disk.repair();
+            host.pauseUntil(world.agenda.now());
+        }
+        world.operator.calm();
+        awaitLinks();
+        if (!world.operator.isFinished()) {
+            awaitResults();
+        }
+    }
+
+    private void awaitLinks() {
+        Operator operator = world.operator;
+        for (Host late = unlinked(); late != null && !operator.isFinished(); late = unlinked()) {
+            if (!world.agenda.step(operator.lastStart() + LINKING)) {
+                String after = " " + Transcript.duration(LINKING) + " after the faults and the last start";
+                throw operator.isStale(late.index)
+                        ? new Violation(Check.STALE_JOURNAL, "p" + late.index + " still runs" + after)
+                        : new Violation(
+                                Check.LINKING, "p" + late.index + " does not hear all" + after + ": " + late.status());
+            }
+        }
+        world.coverage.linking =
+                Math.max(world.coverage.linking, 100 * (world.agenda.now() - operator.lastStart()) / LINKING);
+    }
+
+    /** A member with a stale journal, or else one that does not hear all; null if there is none. */
+    private Host unlinked() {
+        Host late = null;
+        for (Host host : world.hosts) {
+            if (world.operator.isStale(host.index)) {
+                return host;
+            }
+            late = late != null || host.isLinkedSince(world.operator.lastStart()) ? late : host;
+        }
+        return late;
+    }
+
+    /** Clients propose each open instance again to all, and two new ones. They repeat a proposal that meets BUSY. */
+    private void awaitResults() {
+        long begin = world.agenda.now();
+        long bound = DECIDING;
+        world.transcript.say(() -> "all are linked");
+        for (History history : List.copyOf(world.safety.histories())) {
+            if (Integer.bitCount(history.told) < world.n) {
+                proposeToAll(history.name, false);
+                bound += PER_INSTANCE;
+            }
+        }
+        proposeToAll(world.clients.nextInstance(), true);
+        proposeToAll(afterHighest(), true);
+        retryNowAndThen();
+        while (!debts.isEmpty()) {
+            if (!world.agenda.step(begin + bound)) {
+                Debt debt = debts.iterator().next();
+                throw new Violation(
+                        Check.PROGRESS,
+                        "p" + debt.member() + " has no result for " + debt.name() + " " + Transcript.duration(bound)
+                                + " after all were linked");
+            }
+        }
+        world.coverage.deciding = Math.max(world.coverage.deciding, 100 * (world.agenda.now() - begin) / bound);
+    }
+
+    /** The instance that a client picks which asks the members how far they are. */
+    private Name afterHighest() {
+        long highest = world.hosts.stream()
+                .mapToLong(host -> host.status().highest())
+                .max()
+                .orElseThrow();
+        if (highest >= Wire.LAST_INSTANCE) {
+            throw new Violation(
+                    Check.PROGRESS, "no number is left above " + highest + ", which status names as the highest");
+        }
+        long number = highest + 1;
+        // an earlier proposal may have reached nobody, or only a member that has lost it
+        while (isProposed(number)) {
+            number++;
+        }
+        return world.clients.named(number);
+    }
+
+    private boolean isProposed(long number) {
+        return world.clients.proposed().stream().anyMatch(name -> name.number() == number);
+    }
+
+    private void proposeToAll(Name name, boolean isNew) {
+        for (Host host : world.hosts) {
+            Debt debt = new Debt(host.index, name);
+            debts.add(debt);
+            propose(debt, isNew);
+        }
+    }
+
+    private void propose(Debt debt, boolean isNew) {
+        world.clients.propose(world.hosts.get(debt.member()), debt.name(), reply -> {
+            if (reply.kind() == Reply.Kind.BUSY) {
+                rejected.get(debt.member()).put(debt.name(), isNew);
+                return;
+            }
+            world.agenda.after(0, () -> retry(debt.member()));
+            if (!reply.isResult()) {
+                // the excuse may come to light only when the turn has ended
+                world.agenda.after(0, () -> absent(debt, isNew));
+            } else if (debts.remove(debt)) {
+                world.count(isNew ? Path.NEW_PROPOSAL_DECIDED_IN_CALM : Path.OLD_PROPOSAL_DECIDED_IN_CALM);
+            }
+        });
+    }
+
+    /** Repeats the lowest proposal that has met BUSY there. */
+    private void retry(int member) {
+        Map.Entry<Name, Boolean> lowest = rejected.get(member).pollFirstEntry();
+        if (lowest != null) {
+            propose(new Debt(member, lowest.getKey()), lowest.getValue());
+        }
+    }
+
+    private void retryNowAndThen() {
+        world.agenda.after(RETRY, () -> {
+            world.hosts.forEach(host -> retry(host.index));
+            retryNowAndThen();
+        });
+    }
+
+    /** Without this member the others may not decide. A new proposal is then owed under the next number. */
+    private void absent(Debt debt, boolean isNew) {
+        if (!world.safety.mayBeAbsent(debt.name())) {
+            throw new Violation(Check.PROGRESS, "p" + debt.member() + " takes no part in " + debt.name());
+        }
+        if (debts.removeIf(it -> it.name().equals(debt.name())) && isNew) {
+            proposeToAll(afterHighest(), true);
+        }
+    }
+}

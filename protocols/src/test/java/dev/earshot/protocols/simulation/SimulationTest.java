@@ -1,0 +1,77 @@
+package dev.earshot.protocols.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Whole members stay safe under all faults, and make progress once the faults end. */
+class SimulationTest {
+    private static final int SEEDS = 200;
+
+    private static void run(LongStream seeds, Coverage coverage) {
+        seeds.forEach(seed -> Simulation.run(seed, coverage, null).ifPresent(violation -> {
+            throw new AssertionError(
+                    "seed " + seed + " violates " + violation.getMessage()
+                            + "; docs/simulation-testing.md says how to replay it",
+                    violation);
+        }));
+    }
+
+    private static List<String> transcript(long seed) {
+        List<String> lines = new ArrayList<>();
+        Simulation.run(seed, new Coverage(), lines::add);
+        return lines;
+    }
+
+    private static LongStream first(int count, Predicate<Scenario> wanted) {
+        return Scenario.seeds(it -> it.n() <= 3 && !it.isLong() && wanted.test(it))
+                .limit(count);
+    }
+
+    private static boolean hasMainly(Fault fault, Scenario scenario) {
+        return scenario.faults().contains(fault) && scenario.faults().size() <= 4;
+    }
+
+    @Test
+    void the_seeds_of_each_build_pass_and_reach_every_fault_and_rare_path() {
+        Coverage coverage = new Coverage();
+
+        run(LongStream.range(0, SEEDS), coverage);
+        run(first(2, it -> hasMainly(Fault.LONG_PARTITION, it)), coverage);
+        run(first(10, it -> hasMainly(Fault.RESTORED_BACKUP, it) && it.n() == 3), coverage);
+        run(
+                first(
+                        2,
+                        it -> hasMainly(Fault.OVERLOAD, it)
+                                && it.mostInstances() == Scenario.RESULTS
+                                && it.groups() == 1),
+                coverage);
+
+        assertThat(coverage.counts())
+                .allSatisfy((name, times) -> assertThat(times).as(name).isPositive())
+                .hasEntrySatisfying(
+                        "decided instance", times -> assertThat(times).isGreaterThan(4L * SEEDS))
+                .hasEntrySatisfying("start", times -> assertThat(times).isGreaterThan(4L * SEEDS));
+    }
+
+    @Test
+    void a_seed_gives_the_same_bytes_each_time_and_another_seed_does_not() {
+        List<String> lines = transcript(1);
+
+        assertThat(lines).isEqualTo(transcript(1)).anyMatch(line -> line.contains("replies for instance"));
+        assertThat(lines.get(lines.size() - 1))
+                .contains("checksum of all frames and writes")
+                .isNotIn(transcript(2));
+    }
+
+    @Test
+    @Tag("heavy")
+    void five_thousand_more_seeds_pass() {
+        run(LongStream.range(SEEDS, SEEDS + 5_000), new Coverage());
+    }
+}

@@ -1,0 +1,2 @@
+/** Deterministic simulation of whole members under faults; see docs/simulation-testing.md. */
+package dev.earshot.protocols.simulation;
