@@ -1,0 +1,75 @@
+package dev.earshot.protocols.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The simulation catches bugs that are planted in the bytecode of a member. */
+class PlantedBugsTest {
+    private static final PlantedMembers MEMBERS = new PlantedMembers();
+
+    /** These need many runs. */
+    private static final Set<Plant> RARE = EnumSet.of(
+            Plant.ANY_TOKEN_PROVES,
+            Plant.POSITIONS_ARE_NOT_STORED,
+            Plant.TORN_RECORD_IS_READ,
+            Plant.THERE_IS_NO_RESERVE,
+            Plant.DESERTED_INSTANCE_STAYS);
+
+    static Stream<Plant> common() {
+        return Stream.of(Plant.values()).filter(plant -> !RARE.contains(plant));
+    }
+
+    static Set<Plant> rare() {
+        return RARE;
+    }
+
+    @ParameterizedTest
+    @MethodSource("common")
+    void a_bug_is_caught_without_the_assertions_of_the_member(Plant plant) throws ReflectiveOperationException {
+        assertThat((Optional<?>) MEMBERS.hunt("catches", plant.name(), plant.check.name()))
+                .isPresent();
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @MethodSource("rare")
+    void so_is_one_that_few_runs_bring_out(Plant plant) throws ReflectiveOperationException {
+        a_bug_is_caught_without_the_assertions_of_the_member(plant);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NEW_INCARNATION_IGNORES_ITS_BAR", "THERE_IS_ALWAYS_ROOM"})
+    void the_assertions_of_the_member_catch_it_too(Plant plant) throws ReflectiveOperationException {
+        assertThat(((Optional<?>) MEMBERS.hunt("catches", plant.name(), "INVARIANT")).map(Object::toString))
+                .hasValueSatisfying(message -> assertThat(message).contains("InvariantViolation"));
+    }
+
+    @Test
+    void with_all_switches_off_the_copy_sends_and_writes_the_same_bytes() throws ReflectiveOperationException {
+        long seed = Scenario.seeds(Plant.RESULT_IS_NOT_WRITTEN::isLikelyIn)
+                .findFirst()
+                .orElseThrow();
+        List<String> original = new ArrayList<>();
+        Simulation.run(seed, new Coverage(), original::add);
+
+        assertThat(MEMBERS.hunt("transcript", seed)).isEqualTo(original);
+    }
+
+    @Test
+    void a_plant_that_does_not_apply_is_an_error() {
+        assertThatThrownBy(() -> new PlantedMembers("wire/Mark", "covers", Edit.skipsCall("absent")))
+                .hasMessage("a plant does not apply to dev/earshot/runtime/wire/Mark.covers; adapt it to the code");
+    }
+}
