@@ -21,6 +21,10 @@ final class Contacts {
     private final Links links;
     private final Notices notices;
     private final long[] lastHeard;
+    /** Whom each process has last reported as silent; null on wire 1, which has no such report. */
+    private final PidSet[] reported;
+
+    private PidSet silent = PidSet.empty();
     private PidSet suspected = PidSet.empty();
     private List<String> saidSilent;
 
@@ -29,6 +33,7 @@ final class Contacts {
         this.links = links;
         this.notices = notices;
         this.lastHeard = new long[n];
+        this.reported = new PidSet[n];
     }
 
     /** Silence counts from now. */
@@ -39,18 +44,42 @@ final class Contacts {
     /** Returns who is still suspected. */
     PidSet heard(int from, long now) {
         lastHeard[from] = now;
-        suspected = suspected.without(Pid.of(from));
+        if (silent.contains(from)) {
+            silent = silent.without(Pid.of(from));
+            judge();
+        }
         return suspected;
     }
 
-    /** The processes that have long been silent. */
+    void reports(int from, PidSet itsSilent) {
+        reported[from] = itsSilent;
+        judge();
+    }
+
+    /** The processes that rounds need not wait for. */
     PidSet suspected(long now) {
         for (int q = 0; q < lastHeard.length; q++) {
-            if (q != self && now - lastHeard[q] > (links.version(q) == 1 ? SUSPECT_ON_WIRE_1 : SUSPECT)) {
-                suspected = suspected.with(Pid.of(q));
+            long patience = links.version(q) == 1 ? SUSPECT_ON_WIRE_1 : SUSPECT;
+            if (q != self && now - lastHeard[q] > patience && !silent.contains(q)) {
+                silent = silent.with(Pid.of(q));
+                judge();
             }
         }
         return suspected;
+    }
+
+    /**
+     * A silent process is not suspected while a peer hears it, or this member would leave phases that the others
+     * complete. A member without a majority suspects all that are silent, so that its instances notice when it is back.
+     */
+    private void judge() {
+        links.reportSilent(silent);
+        suspected = silent;
+        for (int q = 0; q < reported.length && 2 * silent.size() < reported.length; q++) {
+            if (reported[q] != null && !silent.contains(q)) {
+                suspected = suspected.and(reported[q]);
+            }
+        }
     }
 
     /** -1 if the two have not accepted each other. */
@@ -64,21 +93,21 @@ final class Contacts {
     /** Says whom it hears of, if that has changed. */
     void report(long now) {
         List<String> heard = new ArrayList<>();
-        List<String> silent = new ArrayList<>();
+        List<String> unheard = new ArrayList<>();
         for (int q = 0; q < lastHeard.length; q++) {
             long millis = silentMillis(q, now);
             if (q != self) {
-                (millis < 0 || millis > SILENT_MILLIS ? silent : heard).add("p" + q);
+                (millis < 0 || millis > SILENT_MILLIS ? unheard : heard).add("p" + q);
             }
         }
-        if (silent.equals(saidSilent)) {
+        if (unheard.equals(saidSilent)) {
             return;
         }
-        saidSilent = silent;
-        String missing = String.join(", ", silent);
+        saidSilent = unheard;
+        String missing = String.join(", ", unheard);
         if (links.isAdmitted()) {
             notices.say("hears of " + (heard.isEmpty() ? "nobody" : String.join(", ", heard))
-                    + (silent.isEmpty() ? "" : "; not of " + missing));
+                    + (unheard.isEmpty() ? "" : "; not of " + missing));
         } else {
             notices.say("waits for " + missing
                     + ": it has no journal of before, so all others must say where it may have voted");

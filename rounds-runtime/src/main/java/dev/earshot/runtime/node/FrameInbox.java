@@ -61,6 +61,8 @@ final class FrameInbox {
                 frame.parts().size() > 1 ? (Frame.Trailer) frame.parts().get(1) : null;
         boolean wasLinked = links.isLinked(frame.from());
         if (links.hello(frame.from(), frame.token(), hello, trailer, groups.heard())) {
+            contacts.reports(
+                    frame.from(), trailer == null || links.version(frame.from()) == 1 ? null : trailer.silent());
             groups.suspect(contacts.heard(frame.from(), now));
         }
         if (links.isAdmitted() && !groups.isAdmitted()) {

@@ -2,6 +2,7 @@ package dev.earshot.runtime.wire;
 
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.member.Batch;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public record Frame(int from, Token token, List<Part> parts) {
      * @param confirmed how far the sender's journal came in the start that the receiver remembers; empty until the
      *     receiver has said which that is
      * @param demanded the instances that the accepted incarnation must take no part in
+     * @param silent the processes that the sender has not heard for long
      * @hidden
      */
     @Internal
@@ -48,7 +50,8 @@ public record Frame(int from, Token token, List<Part> parts) {
             long rememberedOf,
             Mark remembered,
             Optional<Mark> confirmed,
-            InstanceSet demanded)
+            InstanceSet demanded,
+            PidSet silent)
             implements Part {}
 
     /**

@@ -3,6 +3,7 @@ package dev.earshot.runtime.wire;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -74,6 +75,7 @@ public final class Links {
     private final long incarnation;
     private final Lineage lineage;
     private final InstanceSet barred;
+    private PidSet silent = PidSet.empty();
     private String wentBack;
     private boolean admitted;
     private boolean unkept;
@@ -419,6 +421,16 @@ public final class Links {
         links[process].helloDue = true;
     }
 
+    /** Its hellos are to say that it has not heard these for long. The others learn of a change at once. */
+    public void reportSilent(PidSet processes) {
+        if (!processes.equals(silent)) {
+            silent = processes;
+            for (int q = 0; q < links.length; q++) {
+                links[q].helloDue |= version(q) > 1;
+            }
+        }
+    }
+
     private Frame frame(Link link, Token shown, long accepted, long floor) {
         Frame.Hello hello = new Frame.Hello(link.given, text, incarnation, accepted, floor);
         if (identity == null) {
@@ -436,6 +448,7 @@ public final class Links {
                                 link.incarnation,
                                 link.mark,
                                 link.confirmed,
-                                link.demanded)));
+                                link.demanded,
+                                silent)));
     }
 }

@@ -2,8 +2,10 @@ package dev.earshot.runtime.wire;
 
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
+import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.specs.PidSet;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -18,6 +20,9 @@ final class Trailers {
     private static final int REMEMBERED = 4;
     private static final int CONFIRMED = 5;
     private static final int DEMANDED = 6;
+    private static final int SILENT = 7;
+
+    private static final Codec<PidSet> PROCESSES = Codec.of(PidSet.class);
 
     private final Identity own;
     private final byte[] ownBytes;
@@ -44,6 +49,9 @@ final class Trailers {
                 out);
         trailer.confirmed().ifPresent(mark -> entry(CONFIRMED, mark::write, scratch, out));
         entry(DEMANDED, trailer.demanded()::write, scratch, out);
+        if (!trailer.silent().isEmpty()) {
+            entry(SILENT, it -> PROCESSES.write(trailer.silent(), it), scratch, out);
+        }
     }
 
     private static void entry(int tag, Consumer<ByteWriter> value, ByteWriter scratch, ByteWriter out) {
@@ -54,7 +62,7 @@ final class Trailers {
 
     /** Reads the rest of the frame. Empty if the sender speaks only wire 1. */
     Optional<Frame.Trailer> read(ByteReader in) {
-        byte[][] entries = new byte[DEMANDED + 1][];
+        byte[][] entries = new byte[SILENT + 1][];
         while (in.remaining() > 0) {
             long tag = in.readNumber(0, Long.MAX_VALUE);
             byte[] value = in.readBytes();
@@ -75,7 +83,8 @@ final class Trailers {
                 remembered.readNumber(),
                 Mark.read(remembered),
                 Optional.ofNullable(entries[CONFIRMED]).map(it -> Mark.read(new ByteReader(it))),
-                InstanceSet.read(new ByteReader(required(entries, DEMANDED)))));
+                InstanceSet.read(new ByteReader(required(entries, DEMANDED))),
+                entries[SILENT] == null ? PidSet.empty() : PROCESSES.read(new ByteReader(entries[SILENT]))));
     }
 
     private static byte[] required(byte[][] entries, int tag) {

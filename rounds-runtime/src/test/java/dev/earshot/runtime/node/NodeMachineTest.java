@@ -129,6 +129,19 @@ class NodeMachineTest {
         assertThat(group.decide(2, 7)).containsExactly(7, 7);
         group.run(30);
         assertThat(group.get(1).status().live()).isZero();
+        assertThat(group.get(1).context().closedOnSuspicion()).isPositive();
+    }
+
+    @Test
+    void a_process_that_another_still_hears_is_waited_for() {
+        group.start(0, 1, 2);
+        group.lost = mail -> mail.from() == 0 && mail.to() == 1;
+        group.run(1500);
+
+        assertThat(group.decide(1, 7)).containsExactly(7, 7, 7);
+        group.run(30);
+
+        assertThat(group.get(1).context().closedOnSuspicion()).isZero();
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import java.io.IOException;
@@ -66,7 +68,8 @@ class FrozenWireTest {
                 13,
                 new Mark(1, 21, 30),
                 Optional.of(new Mark(3, 23, 60)),
-                demanded());
+                demanded(),
+                PidSet.of(Pid.of(2)));
 
         assertThat(parts(1, "hello")).containsExactly(HELLO);
         assertThat(parts(2, "hello")).containsExactly(HELLO, trailer);

@@ -81,7 +81,8 @@ class WireTest {
         frames.add(frame(List.of(new Frame.Stamp(-5, 70), wire.input(0, 0, 5, VALUE))));
         frames.add(frame(List.of(
                 new Frame.Hello(TOKEN, "who", 1, 2, 3),
-                new Frame.Trailer(2, wire.own(), mark, 2, mark, Optional.of(mark), InstanceSet.upTo(3)))));
+                new Frame.Trailer(
+                        2, wire.own(), mark, 2, mark, Optional.of(mark), InstanceSet.upTo(3), PidSet.all(2)))));
         return frames;
     }
 
