@@ -292,6 +292,22 @@ class MemberTest {
     }
 
     @Test
+    void a_paused_member_tells_nothing_until_its_pause_ends() throws Exception {
+        file("journal = none");
+        start(0, 1, 2);
+        decide(1, "all");
+        members.get(1).pause(Duration.ofMillis(1));
+        members.get(2).pause(Duration.ofDays(1));
+
+        CompletionStage<String> paused = members.get(2).propose(2, "a");
+        members.get(0).propose(2, "a");
+
+        assertThat(get(members.get(1).propose(2, "a"))).isEqualTo("a");
+        assertThat(get(members.get(2).status()).undecided()).isOne();
+        assertThat(paused).isNotDone();
+    }
+
+    @Test
     void a_thousand_groups_share_frames_and_leave_nothing_live() throws Exception {
         assertGroups(1_000);
     }
