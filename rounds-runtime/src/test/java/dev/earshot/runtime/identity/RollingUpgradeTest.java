@@ -82,6 +82,19 @@ class RollingUpgradeTest {
     }
 
     @Test
+    void a_member_goes_back_to_the_previous_release_as_a_new_incarnation() {
+        MixedGroup group = running(0);
+        IntStream.range(0, 3).forEach(p -> replace(group, p, CURRENT, 0, 0));
+        group.kill(0);
+        group.loseDisk(0);
+
+        group.start(0, PREVIOUS);
+
+        runUntilTold(group, 0, group.proposed(), 0);
+        assertThat(group.notices).anyMatch(line -> line.contains("meets a new p0"));
+    }
+
+    @Test
     void without_its_journal_a_member_with_other_class_files_cannot_join_members_of_wire_1() {
         MixedGroup group = running(0);
         group.kill(0);
