@@ -290,6 +290,29 @@ class LauncherTest {
 
     @ParameterizedTest
     @CsvSource({
+        "simulate X --runs 19999 --seed 60000, '', -XX:TieredStopAtLevel=1",
+        "simulate X --runs 20000, '', -XX:MaxInlineLevel=6",
+        "simulate --runs=1000000 X, '', -XX:MaxInlineLevel=6",
+        "simulate X --runs 50000, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",
+        "simulate X --runs 50000, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2"
+    })
+    void only_a_long_simulation_gets_the_optimising_compiler(String command, String own, String flag) throws Exception {
+        script(folder.resolve("jdk/bin/java"), "printf '%s\\n' \"$@\"\n");
+
+        Launched launched = launch(Map.of("EARSHOT_JAVA_OPTS", own), command.split(" "));
+
+        assertThat(launched.text()).contains("\nsimulate\n");
+        assertThat(String.join(
+                        " ",
+                        launched.text()
+                                .lines()
+                                .filter(line -> line.matches(".*(Tiered|InlineLevel).*"))
+                                .toList()))
+                .isEqualTo(flag);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "EARSHOT_JAVA_OPTS, -Xmx1k",
         "EARSHOT_JAVA_OPTS, Xmx1g",
         "JAVA_TOOL_OPTIONS, -XX:+NoSuchFlag",
