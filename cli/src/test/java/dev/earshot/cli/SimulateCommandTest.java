@@ -123,7 +123,17 @@ class SimulateCommandTest {
 
         assertThat(ran.err())
                 .isEqualTo("error: --journal is for virtual time only; use earshot simulate, or leave it out: with"
-                        + " --processes, each process has a real journal and real heartbeats\n");
+                        + " --processes, each process has a real journal\n");
+    }
+
+    @Test
+    void a_run_in_one_jvm_takes_the_time_of_suspicion_and_one_on_processes_refuses_it() {
+        String command = "run LastVoting --n 3 --crash p0 --timeout 1h --suspect-after 1ms";
+
+        assertThat(Ran.in(folder, command.split(" ")).out()).contains(" decided=1 ");
+        assertThat(Ran.in(folder, (command + " --processes").split(" ")).err())
+                .isEqualTo("error: --suspect-after is for one JVM; leave it out: with --processes, members suspect by"
+                        + " their heartbeats\n");
     }
 
     @Test

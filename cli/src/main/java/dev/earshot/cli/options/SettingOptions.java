@@ -24,7 +24,7 @@ public final class SettingOptions {
 
     /** Where a command has another default than experiments: on Akka messages take the time that they take. */
     private static final Map<String, Map<Key, String>> DEFAULTS =
-            Map.of("run", Map.of(Key.DELAY, "none", Key.LIMIT, "30s"));
+            Map.of("run", Map.of(Key.DELAY, "none", Key.LIMIT, "30s", Key.SUSPECT_AFTER, "1s"));
 
     private SettingOptions() {}
 
@@ -41,9 +41,9 @@ public final class SettingOptions {
         }
     }
 
-    /** Only the simulation has some keys; {@code run} knows them to say so. */
+    /** Only the simulation has such journals; {@code run} knows the option to say so. */
     private static boolean isRefused(CommandSpec spec, Key key) {
-        return key.isOfSimulation() && spec.name().equals("run");
+        return key == Key.JOURNAL && spec.name().equals("run");
     }
 
     private static String byDefault(CommandSpec spec, Key key) {
@@ -77,7 +77,7 @@ public final class SettingOptions {
             if (isRefused(spec, key) && !text.equals(key.byDefault())) {
                 throw new InputException(
                         "--" + key.word() + " is for virtual time only; use earshot simulate, or leave it"
-                                + " out: with --processes, each process has a real journal and real heartbeats");
+                                + " out: with --processes, each process has a real journal");
             }
             entries.add(entry(key, text));
         }

@@ -102,6 +102,10 @@ public final class RunCommand extends Question {
                     "the heap has room for " + room + " instances of " + group.n
                             + " processes at a time; lower --in-flight, or give Java a larger heap with EARSHOT_JAVA_OPTS=-Xmx…");
         }
+        if (processes && !spec.findOption("--suspect-after").stringValues().isEmpty()) {
+            throw new InputException(
+                    "--suspect-after is for one JVM; leave it out: with --processes, members suspect by their heartbeats");
+        }
         Protocol<?> algorithm = protocol.load(console, group.n);
         Assumed.requireLiars(algorithm, List.of(spec.findOption("--adversary").<String>getValue()));
         Assumed.acknowledge(algorithm, options.synchronous);

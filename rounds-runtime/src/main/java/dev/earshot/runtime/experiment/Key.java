@@ -122,10 +122,10 @@ public enum Key {
             "none for no journal, or the time of a sync: 0ms, 2ms, uniform(1ms, 9ms), exponential(1ms, mean 4ms),"
                     + " log-normal(median 5ms, sigma 0.5), pareto(scale 1ms, shape 1.5), measured(FILE, ms), or class:"
                     + " and the name of a class that implements Delay"),
-    /** When simulated processes stop waiting for a silent one. */
+    /** When processes stop waiting for a silent one. */
     SUSPECT_AFTER(
             "suspect-after",
-            "When rounds stop waiting for a process that is down, paused or cut off",
+            "When rounds stop waiting for a process that is down or, in a simulation, paused or cut off",
             "never",
             "never, or a time such as 300ms");
 
@@ -177,17 +177,17 @@ public enum Key {
                 || DelayFile.isNamedBy(value);
     }
 
-    /** Whether only the simulation has the key. Its column comes after the measurements. */
-    public boolean isOfSimulation() {
+    /** Whether results may lack the key. Its column comes after the measurements. */
+    public boolean isOptional() {
         return this == JOURNAL || this == SUSPECT_AFTER;
     }
 
     /**
-     * Whether reports and the identity of a folder name the key, given its values. A key of the simulation alone is left
+     * Whether reports and the identity of a folder name the key, given its values. An optional key is left
      * out unless it is used, so that folders and reports that were made without it stay the same.
      */
     public boolean isNamed(List<String> values) {
-        return !isOfSimulation() || !values.equals(List.of(byDefault));
+        return !isOptional() || !values.equals(List.of(byDefault));
     }
 
     /** Whether the seeds of a run depend on this value. */

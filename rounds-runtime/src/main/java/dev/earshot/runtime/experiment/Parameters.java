@@ -211,11 +211,9 @@ public record Parameters(
                     deployed
                             ? "the engine processes always has journals, whose syncs take the time of its disk"
                             : "the engine akka has no journals");
-            requireUnused(
-                    Key.SUSPECT_AFTER,
-                    deployed
-                            ? "on the engine processes, members suspect silent ones by their heartbeats"
-                            : "the engine akka suspects nobody");
+            if (deployed) {
+                requireUnused(Key.SUSPECT_AFTER, "the engine processes always suspects by its heartbeats");
+            }
         }
 
         private void requireUnused(Key key, String why) {

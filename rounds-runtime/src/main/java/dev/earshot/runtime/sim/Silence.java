@@ -16,26 +16,28 @@ final class Silence {
     }
 
     private final long patience;
+    /** By listener, and by speaker. */
     private final long[][] since;
-    private final PidSet[] suspected;
 
-    /** @param patience after how many nanoseconds of silence a process is suspected */
+    private final PidSet[] missed;
+
+    /** @param patience after how many nanoseconds of silence a process is missed */
     Silence(int n, long patience) {
         this.patience = patience;
         this.since = new long[n][n];
-        this.suspected = new PidSet[n];
+        this.missed = new PidSet[n];
         for (int p = 0; p < n; p++) {
             forget(p);
         }
     }
 
-    /** The process starts anew, and suspects nobody. */
+    /** The process starts anew, and misses nobody. */
     void forget(int process) {
         Arrays.fill(since[process], HEARD);
-        suspected[process] = PidSet.empty();
+        missed[process] = PidSet.empty();
     }
 
-    /** Brings the suspicions of a process up to date. Returns the time of its next one, or {@link Long#MAX_VALUE}. */
+    /** Notes whom a process hears now. Returns when it will miss another one, or {@link Long#MAX_VALUE}. */
     long update(int process, Links links, long now) {
         long next = Long.MAX_VALUE;
         PidSet silent = PidSet.empty();
@@ -48,11 +50,18 @@ final class Silence {
                 next = Math.min(next, since[process][q] + patience);
             }
         }
-        suspected[process] = silent;
+        missed[process] = silent;
         return next;
     }
 
+    /** Those that the process misses, and so do all that it hears; else it would leave phases that the others finish. */
     PidSet suspected(int process) {
-        return suspected[process];
+        PidSet suspected = missed[process];
+        for (int peer = 0; peer < since.length; peer++) {
+            if (since[process][peer] == HEARD) {
+                suspected = suspected.and(missed[peer]);
+            }
+        }
+        return suspected;
     }
 }

@@ -150,7 +150,7 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
     }
 
     /**
-     * From now on a process stops waiting for another one that has been down, paused or cut off from it for this long,
+     * From now on a process stops waiting for another one that has been down, paused or cut off for this long, from it and from all that it hears,
      * if the algorithm allows any heard-of sets. It waits again as soon as that ends. No heartbeats are sent, so
      * change partitions through {@link #faults} or {@link #plan}.
      *
@@ -172,6 +172,10 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             }
             if (members.get(p).isUp()) {
                 silenceDue = Math.min(silenceDue, silence.update(p, this::isDead, now));
+            }
+        }
+        for (int p = 0; p < n; p++) {
+            if (members.get(p).isUp()) {
                 members.get(p).suspect(silence.suspected(p), now);
                 touch(p);
             }

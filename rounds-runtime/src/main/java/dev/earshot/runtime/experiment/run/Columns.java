@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * The columns of a {@code runs.csv}, found by name. Their order is free, unknown ones are ignored, and a figure without
- * a column is missing. A key of the simulation alone has its default if it has no column.
+ * a column is missing. An optional key has its default if it has no column.
  */
 @NullMarked
 public final class Columns {

@@ -1,6 +1,7 @@
 package dev.earshot.runtime.experiment.run;
 
 import dev.earshot.runtime.akka.Group;
+import dev.earshot.runtime.akka.GroupBuilder;
 import dev.earshot.runtime.experiment.Parameters;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.faults.Faults;
@@ -21,8 +22,9 @@ public final class FaultyGroup implements AutoCloseable {
 
     FaultyGroup(Parameters parameters, Parameters.Drawn drawn, Faults faults, long coins, int mostInstances) {
         this.incidents = drawn.incidents();
-        this.group = Group.ofAny(parameters.n(), parameters.protocol())
-                .policy(parameters.policy())
+        GroupBuilder<Object, Object> builder = Group.ofAny(parameters.n(), parameters.protocol());
+        parameters.suspectAfter().ifPresentOrElse(builder::suspectAfter, builder::neverSuspect);
+        this.group = builder.policy(parameters.policy())
                 .faults(faults.network(parameters.network()).clocks(drawn.clocks()))
                 .seed(coins)
                 .mostInstances(mostInstances)

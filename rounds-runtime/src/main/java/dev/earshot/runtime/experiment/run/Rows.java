@@ -14,7 +14,7 @@ public final class Rows {
 
     /** The last keys. Their columns follow the measurements, and only an experiment that uses one of them has these. */
     static final List<Key> LAST_KEYS =
-            Stream.of(Key.values()).filter(Key::isOfSimulation).toList();
+            Stream.of(Key.values()).filter(Key::isOptional).toList();
 
     private static final int FIRST_METRIC = 3 + Key.values().length - LAST_KEYS.size();
     private static final int END_OF_METRICS = FIRST_METRIC + Metric.values().length;

@@ -75,7 +75,7 @@ class ExperimentReportTest {
             for (int i = 0; i < 20; i++) {
                 boolean decides = i < deciding[setting % deciding.length];
                 List<String> row = new ArrayList<>(List.of("" + setting, "" + i, "0"));
-                Stream.of(Key.values()).filter(key -> !key.isOfSimulation()).forEach(key -> row.add(""));
+                Stream.of(Key.values()).filter(key -> !key.isOptional()).forEach(key -> row.add(""));
                 for (Metric metric : Metric.values()) {
                     String latency = decides ? millis[setting % millis.length] + "000000" : "inf";
                     row.add(metric == Metric.LATENCY ? latency : metric == Metric.DECIDED && decides ? "1" : "0");

@@ -71,6 +71,13 @@ class RecoveryStudyTest {
     }
 
     @Test
+    void a_process_that_a_peer_hears_is_not_suspected() {
+        List<Double> causes = figures(PATIENT + "partition: cut(p0 -> p1)\nsuspect-after: [never, 0ms]", Metric.ENOUGH);
+
+        assertThat(causes.get(1)).isEqualTo(causes.get(0));
+    }
+
+    @Test
     void a_folder_with_journals_has_their_columns_last_and_resumes_and_compares() throws Exception {
         String keys = "loss: 0.1\ncrash: p1@8ms..20ms\n";
         run(keys + "journal: [none, 1ms]\nrepetitions: 2", "resumed");
