@@ -35,6 +35,11 @@ enum Algorithm {
         this.waits = waits;
     }
 
+    /** Whether it decides among n processes of which one is silent. */
+    boolean toleratesACrash(int n) {
+        return n > (this == ONE_THIRD_RULE ? 3 : 2);
+    }
+
     Blueprint<?> blueprint(int n, int groups, Class<?> values) {
         if (protocol == null) {
             protocol = Catalog.find(title).orElseThrow().load(3, Map.of());

@@ -54,7 +54,8 @@ final class Coverage {
         JOINED_INSTANCE,
         RESULT_IN_LATER_GROUP,
         OLD_PROPOSAL_DECIDED_IN_CALM,
-        NEW_PROPOSAL_DECIDED_IN_CALM
+        NEW_PROPOSAL_DECIDED_IN_CALM,
+        DECIDED_WITHOUT_A_MEMBER
     }
 
     private final long[] faults = new long[Fault.values().length];

@@ -4,6 +4,8 @@ package dev.earshot.protocols.simulation;
 enum Fault {
     /** A member dies between two turns. */
     CRASH,
+    /** A member restarts more often than its journal lists starts, mostly before its peers can answer. */
+    CRASH_LOOP,
     /** All members die at once. */
     BLACKOUT,
     /** The power fails during one of the next writes. */

@@ -74,6 +74,7 @@ final class Nemesis {
         Operator operator = world.operator;
         return switch (fault) {
             case CRASH -> counted(fault, operator.crash(host));
+            case CRASH_LOOP -> counted(fault, crashLoop(host));
             case BLACKOUT -> counted(fault, blackout());
             case POWER_CUT, FAILED_SYNC, FULL_DISK -> breakDisk(fault, host);
             case LOST_JOURNAL -> counted(fault, operator.loseJournal(host));
@@ -101,6 +102,20 @@ final class Nemesis {
             world.coverage.count(fault);
         }
         return happened;
+    }
+
+    private boolean crashLoop(Host host) {
+        if (!world.scenario.journals()) {
+            return false;
+        }
+        faults.remove(Fault.CRASH_LOOP);
+        long gap = dice.spread(world.scenario.syncNanos(), 4 * (world.scenario.latency() + world.scenario.syncNanos()));
+        int restarts = (int) dice.between(8, 12);
+        for (int i = 0; i < restarts; i++) {
+            world.agenda.after(i * gap, () -> world.operator.restart(host));
+        }
+        notBefore = world.agenda.now() + restarts * gap;
+        return true;
     }
 
     private boolean blackout() {

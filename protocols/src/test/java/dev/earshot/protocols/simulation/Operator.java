@@ -86,12 +86,9 @@ final class Operator {
         }
     }
 
-    /** A start shows what the journal holds, so this puts the results of the whole run to the test. */
-    void restartOne() {
-        Host host = world.dice.among(world.hosts);
-        if (world.scenario.journals() && crash(host)) {
-            start(host);
-        }
+    void restart(Host host) {
+        crash(host);
+        start(host);
     }
 
     private void startLater(Host host) {

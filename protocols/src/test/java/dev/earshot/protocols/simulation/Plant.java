@@ -41,6 +41,8 @@ enum Plant {
             Check.STALE_JOURNAL,
             Fault.RESTORED_BACKUP,
             Fault.BLACKOUT),
+    OLD_STARTS_ARE_DENIED(
+            "wire/Lineage", "<init>", callGives("contains", false), Check.SOUND_MEMBER_STOPPED, Fault.CRASH_LOOP),
 
     // journal
     CHANGES_NEED_NO_SYNC("journal/JournalFile$1", "changed", skipsStore("urgent"), Check.EQUIVOCATION, Fault.BLACKOUT),
@@ -68,6 +70,8 @@ enum Plant {
             Check.PROGRESS,
             Fault.OVERLOAD,
             Fault.LOST_JOURNAL),
+
+    // the input of an instance
     INPUT_IS_MIXED_UP("node/Groups", "start", fieldGives("input", "another input"), Check.VALIDITY);
 
     /** A class of the runtime. */

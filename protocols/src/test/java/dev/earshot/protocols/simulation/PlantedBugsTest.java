@@ -4,49 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The simulation catches bugs that are planted in the bytecode of a member. */
 class PlantedBugsTest {
     private static final PlantedMembers MEMBERS = new PlantedMembers();
 
-    /** These need many runs. */
-    private static final Set<Plant> RARE = EnumSet.of(
-            Plant.ANY_TOKEN_PROVES,
-            Plant.POSITIONS_ARE_NOT_STORED,
-            Plant.TORN_RECORD_IS_READ,
-            Plant.THERE_IS_NO_RESERVE,
-            Plant.DESERTED_INSTANCE_STAYS);
-
-    static Stream<Plant> common() {
-        return Stream.of(Plant.values()).filter(plant -> !RARE.contains(plant));
-    }
-
-    static Set<Plant> rare() {
-        return RARE;
-    }
-
     @ParameterizedTest
-    @MethodSource("common")
+    @EnumSource
     void a_bug_is_caught_without_the_assertions_of_the_member(Plant plant) throws ReflectiveOperationException {
         assertThat((Optional<?>) MEMBERS.hunt("catches", plant.name(), plant.check.name()))
                 .isPresent();
-    }
-
-    @Tag("heavy")
-    @ParameterizedTest
-    @MethodSource("rare")
-    void so_is_one_that_few_runs_bring_out(Plant plant) throws ReflectiveOperationException {
-        a_bug_is_caught_without_the_assertions_of_the_member(plant);
     }
 
     @ParameterizedTest

@@ -5,6 +5,7 @@ import static dev.earshot.protocols.simulation.Agenda.SECOND;
 
 import dev.earshot.protocols.simulation.Coverage.Path;
 import dev.earshot.protocols.simulation.Violation.Check;
+import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.wire.Reply;
 import dev.earshot.runtime.wire.Wire;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ final class Progress {
     /** By member: the proposals that have met BUSY, and whether each is new. */
     private final List<TreeMap<Name, Boolean>> rejected = new ArrayList<>();
 
+    private Host silent;
+
     Progress(World world) {
         this.world = world;
         world.hosts.forEach(host -> rejected.add(new TreeMap<>()));
@@ -49,6 +52,9 @@ final class Progress {
         awaitLinks();
         if (!world.operator.isFinished()) {
             awaitResults();
+            if (world.dice.oneIn(4)) {
+                awaitResultWithoutOne();
+            }
         }
     }
 
@@ -79,9 +85,8 @@ final class Progress {
         return late;
     }
 
-    /** Clients propose each open instance again to all, and two new ones. They repeat a proposal that meets BUSY. */
+    /** Clients propose each open instance again to all, and a new one. They repeat a proposal that meets BUSY. */
     private void awaitResults() {
-        long begin = world.agenda.now();
         long bound = DECIDING;
         world.transcript.say(() -> "all are linked");
         for (History history : List.copyOf(world.safety.histories())) {
@@ -90,16 +95,37 @@ final class Progress {
                 bound += PER_INSTANCE;
             }
         }
-        proposeToAll(world.clients.nextInstance(), true);
-        proposeToAll(afterHighest(), true);
+        proposeToAll(world.dice.oneIn(2) ? world.clients.nextInstance() : afterHighest(), true);
         retryNowAndThen();
+        awaitDebts(bound);
+    }
+
+    /** One member falls silent, and the others go on. They may be full of instances that need it, unless all are idle. */
+    private void awaitResultWithoutOne() {
+        // a round that waits for all ends by timeout, and may then always be too late for the next
+        if (!world.scenario.algorithm().toleratesACrash(world.n)
+                || !world.scenario.policy().closing().equals(Closing.ENOUGH)
+                || world.hosts.stream().anyMatch(host -> host.status().undecided() > 0)
+                || rejected.stream().anyMatch(it -> !it.isEmpty())) {
+            return;
+        }
+        silent = world.dice.among(world.hosts);
+        silent.say("falls silent");
+        silent.pauseUntil(world.agenda.now() + 2 * DECIDING);
+        proposeToAll(afterHighest(), true);
+        awaitDebts(DECIDING);
+        world.count(Path.DECIDED_WITHOUT_A_MEMBER);
+    }
+
+    private void awaitDebts(long bound) {
+        long begin = world.agenda.now();
         while (!debts.isEmpty()) {
             if (!world.agenda.step(begin + bound)) {
                 Debt debt = debts.iterator().next();
                 throw new Violation(
                         Check.PROGRESS,
-                        "p" + debt.member() + " has no result for " + debt.name() + " " + Transcript.duration(bound)
-                                + " after all were linked");
+                        "p" + debt.member() + " has no result for " + debt.name() + " after "
+                                + Transcript.duration(bound));
             }
         }
         world.coverage.deciding = Math.max(world.coverage.deciding, 100 * (world.agenda.now() - begin) / bound);
@@ -129,9 +155,11 @@ final class Progress {
 
     private void proposeToAll(Name name, boolean isNew) {
         for (Host host : world.hosts) {
-            Debt debt = new Debt(host.index, name);
-            debts.add(debt);
-            propose(debt, isNew);
+            if (host != silent) {
+                Debt debt = new Debt(host.index, name);
+                debts.add(debt);
+                propose(debt, isNew);
+            }
         }
     }
 

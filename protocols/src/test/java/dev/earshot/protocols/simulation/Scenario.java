@@ -46,7 +46,7 @@ record Scenario(
     /** A value of most-instances that a run does not overload, since that would take too long. */
     static final int AMPLE = 32;
 
-    private static final int MOST_STEPS_OF_A_SHORT_RUN = 18;
+    private static final int MOST_STEPS_OF_A_SHORT_RUN = 16;
     private static final List<Fault> FAULTS = List.of(Fault.values());
     private static final List<Algorithm> ALGORITHMS = List.of(Algorithm.values());
 
@@ -85,7 +85,8 @@ record Scenario(
             faults.clear();
             for (Fault fault : FAULTS) {
                 boolean needsWire2 = fault == Fault.RESTORED_BACKUP || fault == Fault.HUGE_NUMBER;
-                if (dice.percent(fault == Fault.LONG_PARTITION ? 2 : chance) && !(upgrading && needsWire2)) {
+                if (dice.percent(fault == Fault.LONG_PARTITION ? 2 : fault == Fault.CRASH_LOOP ? 8 : chance)
+                        && !(upgrading && needsWire2)) {
                     faults.add(fault);
                 }
             }

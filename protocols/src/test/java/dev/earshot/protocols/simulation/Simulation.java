@@ -28,8 +28,9 @@ public final class Simulation {
             if (!world.operator.isFinished()) {
                 new Progress(world).check();
             }
-            if (!world.operator.isFinished()) {
-                world.operator.restartOne();
+            if (!world.operator.isFinished() && world.scenario.journals()) {
+                // a start shows what the journal holds, and so puts the results of the whole run to the test
+                world.operator.restart(world.dice.among(world.hosts));
             }
             world.transcript.end();
             return Optional.empty();
