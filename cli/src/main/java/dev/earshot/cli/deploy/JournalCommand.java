@@ -117,7 +117,8 @@ public final class JournalCommand extends Question {
     private static List<Path> ofMembers(Path folder, Path shown) {
         List<Path> files;
         try (Stream<Path> entries = Files.list(folder)) {
-            files = entries.filter(it -> Files.isDirectory(it) && !Files.notExists(it.resolve(FILE)))
+            files = entries.filter(it ->
+                            Files.isDirectory(it) && !Files.notExists(it.resolve(FILE), LinkOption.NOFOLLOW_LINKS))
                     .map(it -> it.getFileName().toString())
                     .filter(name -> name.matches("p\\d+"))
                     .sorted(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()))

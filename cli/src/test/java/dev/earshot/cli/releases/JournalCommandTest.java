@@ -196,12 +196,14 @@ class JournalCommandTest {
         Files.write(folder.resolve("cut"), Arrays.copyOf(sound, 5000));
         Files.writeString(folder.resolve("text"), "name = demo\n".repeat(100));
         Files.createDirectory(folder.resolve("nothing"));
+        Files.createSymbolicLink(
+                Files.createDirectories(folder.resolve("link/p0")).resolve("journal"), Path.of("gone"));
         try (RandomAccessFile huge = new RandomAccessFile(folder.resolve("huge").toFile(), "rw")) {
             huge.write(sound);
             huge.setLength(3L << 30);
         }
 
-        assertThat(Stream.of("empty", "cut", "text", "huge", "nothing", "absent")
+        assertThat(Stream.of("empty", "cut", "text", "huge", "link", "nothing", "absent")
                         .map(this::journal)
                         .map(it -> it.exit() + " " + it.err().split(";")[0]))
                 .containsExactly(
@@ -211,6 +213,7 @@ class JournalCommandTest {
                         "3 error: the journal text is damaged at offset 0: the checksum of a sector is wrong",
                         "3 error: the journal huge is damaged at offset " + sound.length + ": it had " + sound.length
                                 + " bytes and has 3221225472",
+                        "3 error: the journal link/p0/journal cannot be read: it is no regular file\n",
                         "3 error: 'nothing' holds no journal: neither a file journal nor p0/journal, p1/journal, …",
                         "3 error: 'absent' does not exist");
     }
