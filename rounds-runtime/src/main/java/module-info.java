@@ -56,6 +56,8 @@ open module dev.earshot.runtime {
             dev.earshot.cli;
     exports dev.earshot.runtime.experiment.run to
             dev.earshot.cli;
+    exports dev.earshot.runtime.identity to
+            dev.earshot.cli;
     exports dev.earshot.runtime.statistics to
             dev.earshot.cli;
     exports dev.earshot.runtime.worker to
