@@ -50,8 +50,9 @@ final class Pending<P extends RoundProcess<?, ?>, O> implements Proposal<P> {
         this.number = number;
         this.inputs = inputs.toArray();
         this.results = new Results(inputs.size());
-        this.missing = inputs.size();
-        this.staying = 2 * inputs.size();
+        // no fences: the intake publishes this under its lock
+        MISSING.lazySet(this, inputs.size());
+        STAYING.lazySet(this, 2 * inputs.size());
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"})

@@ -3,6 +3,7 @@ package dev.earshot.runtime.core;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
+import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -60,7 +61,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.heardOf = new long[n + 1];
         this.self = self;
         this.policy = policy;
-        this.coordinators = script == null ? turns(n) : script.coordinators();
+        this.coordinators = script == null ? noted(turns(n)) : script.coordinators();
         this.types = new MessageTypes(protocol);
         this.timeouts = timeouts(policy.timeouts(), n, protocol.rounds().size());
         this.enforced = protocol.spec().enforced().map(Spec.Enforced::claim).orElse(null);
@@ -205,14 +206,23 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     }
 
     /** The processes in turn, without a division for the first turn, where most instances stay. */
-    private Coordinators turns(int n) {
+    private static Coordinators turns(int n) {
         Pid[] pids = new Pid[n];
         for (int p = 0; p < n; p++) {
             pids[p] = Pid.of(p);
         }
+        return number -> pids[number >= 0 && number < n ? number : Math.floorMod(number, n)];
+    }
+
+    /** Notes each answer in {@link #named}, unless the process declares its coordinator. */
+    private Coordinators noted(Coordinators turns) {
+        if (CoordinatedProcess.class.isAssignableFrom(protocol.type())) {
+            return turns;
+        }
         return number -> {
-            named = number >= 0 && number < n ? number : Math.floorMod(number, n);
-            return pids[named];
+            Pid coordinator = turns.of(number);
+            named = coordinator.index();
+            return coordinator;
         };
     }
 }

@@ -40,7 +40,6 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     private enum Trigger {
         START,
         RESUME,
-        RECEIVED,
         PRESENT,
         TIMED_OUT,
         SUSPECTED,
@@ -101,18 +100,21 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
             switch (trigger) {
                 case START -> begin(content);
                 case RESUME -> restore((Persisted) content);
-                case RECEIVED -> message(from, round, progress, content);
                 case PRESENT -> presence(from, round, progress);
                 case TIMED_OUT -> expire(round);
                 case SUSPECTED -> settleAnew();
                 case RECONNECTED -> resetBackoff();
             }
         } catch (Throwable thrown) {
-            if (!isOthersCode() && !(thrown instanceof RefusedException)) {
+            if (!failsProcess(thrown)) {
                 throw thrown;
             }
             fail(thrown);
         }
+    }
+
+    private boolean failsProcess(Throwable thrown) {
+        return isOthersCode() || thrown instanceof RefusedException;
     }
 
     /** Resets an ended machine for another instance; the caller drops the old one. */
@@ -135,7 +137,15 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         if (progress != SenderStatus.WORKING && markDone(from)) {
             return;
         }
-        on(Trigger.RECEIVED, from, round, progress, payload);
+        // as in on(), without its dispatch: this is the hot path
+        try {
+            message(from, round, progress, payload);
+        } catch (Throwable thrown) {
+            if (!failsProcess(thrown)) {
+                throw thrown;
+            }
+            fail(thrown);
+        }
     }
 
     /** Notes that the next message was altered in transit, and gives its original. Only an observer learns of that. */

@@ -6,6 +6,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -19,6 +20,16 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         RUNNING,
         ENDED
     }
+
+    /** The methods of the author, by the numbers below. */
+    private static final List<String> METHODS = List.of("init", "send", "enough", "update", "output");
+
+    private static final int NONE = -1;
+    private static final int INIT = 0;
+    private static final int SEND = 1;
+    private static final int ENOUGH = 2;
+    private static final int UPDATE = 3;
+    private static final int OUTPUT = 4;
 
     final ProcessContext<P> context;
     final Effects effects;
@@ -38,13 +49,15 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** The place of the current round in its phase. */
     private int kind;
 
-    /** Which code of the author is running; null for none. */
-    private String running;
+    /** Which code of the author is running. It is set around each call, and a number needs no write barrier. */
+    private int running = NONE;
 
     private boolean armed;
     private boolean expired;
     /** Whether others may wonder where this process is: its last round ran out of time. */
     private boolean announce;
+    /** Whether anybody was suspected when the machine last looked. It spares each message that question. */
+    private boolean suspects;
     /** The coordinator that {@code enough} named last, and the round after its phase. */
     private int coordinator;
 
@@ -82,7 +95,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         timing.clear();
         announce = false;
         coordinatesUntil = 0;
-        running = null;
+        running = NONE;
         status = Status.NEW;
     }
 
@@ -121,7 +134,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** Whether what was thrown just now comes from the code of the author, or from a policy. */
     boolean isOthersCode() {
-        return running != null || timing.isAsking();
+        return running != NONE || timing.isAsking();
     }
 
     /** Whether a message with this content can be one of the round. */
@@ -134,9 +147,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     void begin(Object input) {
         status = Status.RUNNING;
-        running = "init";
+        noteSuspects();
+        running = INIT;
         host.init(input);
-        running = null;
+        running = NONE;
         effects.started();
         effects.persist(0);
         open();
@@ -146,15 +160,16 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** What was sent in earlier rounds is computed again from their states, so that it can be repeated. */
     void restore(Persisted kept) {
         status = Status.RUNNING;
+        noteSuspects();
         int round = kept.round() - kept.states().size();
         for (Object[] state : kept.states()) {
             context.protocol.fields().restore(host.process(), state);
             host.moveTo(++round);
             current = round;
             if (round < kept.round()) {
-                running = "send";
+                running = SEND;
                 host.send(outbound.next(round));
-                running = null;
+                running = NONE;
             }
         }
         kind = round % host.roundsPerPhase();
@@ -286,6 +301,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             end(End.ALL_DONE);
             return true;
         }
+        return suspects && leaveIfOnlySuspectsWork();
+    }
+
+    private boolean leaveIfOnlySuspectsWork() {
         PidSet suspected = effects.suspected();
         if (context.tells
                 && context.suspicion.applies(suspected)
@@ -296,8 +315,13 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         return false;
     }
 
+    private void noteSuspects() {
+        suspects = !effects.suspected().isEmpty();
+    }
+
     /** Other processes are suspected than before. */
     void settleAnew() {
+        noteSuspects();
         if (context.suspicion.applies(effects.suspected()) && !(afterwards.hasBegun() && leaveIfUnneeded())) {
             settle();
         }
@@ -326,9 +350,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void send(boolean toOthers) {
         int round = current;
         Outgoing<Object> out = outbound.next(round);
-        running = "send";
+        running = SEND;
         host.send(out);
-        running = null;
+        running = NONE;
         Object own = outbound.own();
         if (own != null && (context.script == null || context.script.hearsItself(round))) {
             inbox.put(context.self.index(), own);
@@ -347,7 +371,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         int quickLeft = context.quick;
         while (status == Status.RUNNING) {
             Cause cause = reasonToClose();
-            boolean hasty = cause == null && waitsInVain();
+            boolean hasty = cause == null && suspects && waitsInVain();
             if (cause == null && !hasty) {
                 break;
             }
@@ -373,10 +397,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (afterwards.isQuiet()) {
             return null;
         }
-        running = "enough";
+        running = ENOUGH;
         boolean allowed = context.sufficiency.isAllowed(host, inbox);
         boolean enough = allowed && context.sufficiency.isEnough(host, inbox);
-        running = null;
+        running = NONE;
         if (enough) {
             return Cause.ENOUGH;
         }
@@ -396,10 +420,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (!suspicion.applies(suspected) || current >= suspicion.horizon || afterwards.isQuiet()) {
             return false;
         }
-        running = "enough";
+        running = ENOUGH;
         boolean vain = suspicion.awaitsOnlySuspects(suspected, others, current)
                 || suspicion.isIdle(suspected, inbox, outbound) && isCoordinatorIn(suspected);
-        running = null;
+        running = NONE;
         return vain;
     }
 
@@ -419,9 +443,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void close(Cause cause) {
         int round = current;
-        running = "update";
+        running = UPDATE;
         host.update(inbox.mailbox());
-        running = null;
+        running = NONE;
         current = round + 1;
         announce = cause == Cause.TIMEOUT;
         if (!announce) {
@@ -439,10 +463,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private void readOutput(int round) {
-        running = "output";
+        running = OUTPUT;
         Optional<?> output = host.output();
         boolean present = output.isPresent();
-        running = null;
+        running = NONE;
         if (present) {
             afterwards.begin(context.script == null ? others.lastWorking() : Integer.MAX_VALUE);
             effects.output(round, output.get());
@@ -457,9 +481,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     void fail(Throwable cause) {
         effects.failed(
-                running == null
+                running == NONE
                         ? ProcessFailure.ofPolicy(context, current, cause)
-                        : ProcessFailure.of(context, running, current, cause));
+                        : ProcessFailure.of(context, METHODS.get(running), current, cause));
         end(End.FAILED);
     }
 

@@ -35,6 +35,10 @@ public final class UsedNumbers {
 
     /** Uses one number. */
     public void add(long number) {
+        if (number > highest && number == highest + 1) {
+            highest = number;
+            return;
+        }
         if (number > highest) {
             leave(highest + 1, number - 1);
             highest = number;
