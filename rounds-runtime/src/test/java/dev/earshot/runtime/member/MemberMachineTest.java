@@ -12,6 +12,7 @@ import dev.earshot.runtime.monitor.Conformance;
 import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import java.time.Duration;
@@ -144,6 +145,59 @@ class MemberMachineTest {
         assertThat(told.tellings).isEqualTo(3);
         assertThat(members).allSatisfy(member -> assertThat(member.live()).isZero());
         assertThat(next()).isEqualTo(Long.MAX_VALUE);
+    }
+
+    private MemberMachine.Builder<ToyLastVoting<Integer>> builder(int p) {
+        return MemberMachine.builder(
+                ProcessContext.of(PROTOCOL, 3, Pid.of(p), POLICY), (to, batch) -> mail.add(new Sent(p, to, batch)));
+    }
+
+    @Test
+    void instances_start_in_any_order_unless_the_driver_oversees_the_group() {
+        members.addAll(List.of(builder(0).build(), builder(1).overseen().build()));
+
+        members.forEach(member -> member.start(5, 0, new Told(3), now));
+
+        assertThat(members).extracting(member -> member.hasUsed(4)).containsExactly(false, true);
+    }
+
+    @Test
+    void a_member_says_that_it_has_left_the_instances_that_it_bars() {
+        members.addAll(List.of(builder(0).build(), builder(1).build()));
+        members.get(1).start(5, 1, new Told(3), now);
+        deliver();
+
+        members.get(0).bar(4, 6);
+        deliver();
+
+        assertThat(members.get(1).isDeserted(5)).isTrue();
+        assertThat(members.get(0).hasUsed(3)).isFalse();
+    }
+
+    @Test
+    void nothing_leaves_during_a_sync() {
+        MemberMachine<ToyLastVoting<Integer>> member = builder(1).syncTime(7).build();
+        member.start(1, 1, new Told(3), 100);
+
+        member.flush();
+        member.tick(106);
+        assertThat(mail).isEmpty();
+        assertThat(member.nextTick()).isEqualTo(107);
+
+        member.tick(107);
+        assertThat(mail).hasSize(1);
+    }
+
+    @Test
+    void a_member_refuses_a_pause_without_faults_and_suspects_only_its_peers() {
+        MemberMachine<ToyLastVoting<Integer>> member = builder(1).build();
+
+        assertThatThrownBy(() -> member.pause(1, now))
+                .hasMessage("a pause is a simulated fault; build the machine with faults");
+        for (int p : new int[] {1, 3}) {
+            assertThatThrownBy(() -> member.suspect(PidSet.of(Pid.of(p)), now))
+                    .hasMessage("p1 cannot suspect " + PidSet.of(Pid.of(p)) + "; it suspects only others of p0..p2");
+        }
     }
 
     @Test
