@@ -7,7 +7,6 @@ import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RunObserver;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.MemberMachine;
-import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Protocol;
@@ -48,11 +47,14 @@ class IntakeTest {
             });
             for (int p = 0; p < N; p++) {
                 int self = p;
-                members.add(new MemberMachine<>(
-                        ProcessContext.of(PROTOCOL, N, Pid.of(p), RoundPolicy.timeout(Duration.ofSeconds(1))),
-                        faults.from(Pid.of(p), N),
-                        (to, batch) -> mail.add(new Letter(to, new MemberActor.Mail<>(self, batch, batch.size()))),
-                        MemberSettings.of(10_000, 16, 0)));
+                members.add(MemberMachine.builder(
+                                ProcessContext.of(PROTOCOL, N, Pid.of(p), RoundPolicy.timeout(Duration.ofSeconds(1))),
+                                (to, batch) ->
+                                        mail.add(new Letter(to, new MemberActor.Mail<>(self, batch, batch.size()))))
+                        .limits(10_000, 16)
+                        .faults(faults.from(Pid.of(p), N))
+                        .overseen()
+                        .build());
             }
         }
 

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import akka.actor.testkit.typed.javadsl.TestInbox;
 import dev.earshot.runtime.core.ProcessContext;
-import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.MemberMachine;
-import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Protocol;
@@ -30,8 +28,8 @@ class MemberActorTest {
         TestInbox<MemberCommand<ToyOneThirdRule<Integer>>> other = TestInbox.create();
         ProcessContext<ToyOneThirdRule<Integer>> context =
                 ProcessContext.of(PROTOCOL, 2, Pid.of(0), RoundPolicy.timeout(Duration.ofNanos(1)));
-        MemberMachine<ToyOneThirdRule<Integer>> member = new MemberMachine<>(
-                context, Faults.seeded(0).from(Pid.of(0), 2), mailboxes.from(0), MemberSettings.of(10, 10, 0));
+        MemberMachine<ToyOneThirdRule<Integer>> member =
+                MemberMachine.builder(context, mailboxes.from(0)).build();
         try (Alarm alarm = new Alarm()) {
             BehaviorTestKit<MemberCommand<ToyOneThirdRule<Integer>>> process =
                     BehaviorTestKit.create(MemberActor.create(member, mailboxes, alarm, 0));

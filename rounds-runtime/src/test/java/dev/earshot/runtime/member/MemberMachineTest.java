@@ -25,6 +25,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Members in virtual time: one thread, batches in a queue, ticks when nothing else happens. */
+@SuppressWarnings("deprecation") // the deprecated constructor keeps its behaviour
 class MemberMachineTest {
     private static final Protocol<ToyLastVoting<Integer>> PROTOCOL = Protocol.of(() -> new ToyLastVoting<Integer>());
     private static final RoundPolicy POLICY = RoundPolicy.timeout(Duration.ofMillis(10));
