@@ -5,17 +5,14 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.core.RunObserver;
-import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.journal.MemoryDisk;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.member.Instance;
-import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
-import dev.earshot.runtime.member.MemberSettings;
 import dev.earshot.runtime.member.Recovered;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.Conformance;
@@ -143,12 +140,12 @@ final class CrashingRun<P extends RoundProcess<?, ?>> {
         boolean again = members.get(p) != null;
         ProcessContext<P> context = ProcessContext.of(protocol, N, Pid.of(p), POLICY);
         JournalFile<P> file = new JournalFile<>(disks.get(p), OWNER, context, codecs, 4, 32 << 10);
-        MemberMachine<P> member = new MemberMachine<>(
-                context,
-                Faults.seeded(0).from(Pid.of(p), N),
-                (to, batch) -> network.add(new Sent(p, to, batch)),
-                new MemberSettings<>(
-                        64, 4, MemberSettings.SOON, random.nextLong(), mutated(file.of(0)), Joining.whenTold(), true));
+        MemberMachine<P> member = MemberMachine.builder(context, (to, batch) -> network.add(new Sent(p, to, batch)))
+                .limits(64, 4)
+                .seed(random.nextLong())
+                .journal(mutated(file.of(0)))
+                .noticesEvery(1_000_000)
+                .build();
         files.set(p, file);
         members.set(p, member);
         Recovered kept = file.recovered(0);

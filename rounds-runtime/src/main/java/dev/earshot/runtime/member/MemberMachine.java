@@ -213,12 +213,15 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
      *
      * @param faults what happens to its messages
      * @param transport what carries its messages
+     * @deprecated use {@link #builder}
      */
+    @Deprecated(since = "0.2.0")
     public MemberMachine(
             ProcessContext<P> context, Faults.Sender faults, Transport transport, MemberSettings<P> settings) {
         this(ports(builder(context, transport).faults(faults), settings));
     }
 
+    @SuppressWarnings("deprecation")
     private static <P extends RoundProcess<?, ?>> Builder<P> ports(Builder<P> ports, MemberSettings<P> settings) {
         ports.limits(settings.mostLive(), settings.archived())
                 .seed(settings.seed())

@@ -15,7 +15,9 @@ import java.util.Objects;
  * @param alone whether nobody sees the whole group. Then instances may start in any order, and it tells those who speak
  *     of an instance that is over here. Otherwise each start uses up the numbers below it.
  * @param <P> the process
+ * @deprecated use {@link MemberMachine#builder}
  */
+@Deprecated(since = "0.2.0")
 public record MemberSettings<P extends RoundProcess<?, ?>>(
         int mostLive,
         int archived,
