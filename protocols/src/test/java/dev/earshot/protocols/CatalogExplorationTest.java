@@ -119,6 +119,17 @@ class CatalogExplorationTest {
         assertThat(exploration.summary().tally().states()).isEqualTo(states);
     }
 
+    @ParameterizedTest
+    @CsvSource({"UniformVoting, 443, 44", "BenOr, 3026, 88"})
+    void six_processes_that_take_any_of_equal_votes_are_alike(String name, long states, long orbits) {
+        Exploration exploration =
+                Explorer.explore(Catalog.find(name).orElseThrow().load(6, Map.of()), ExplorationOptions.of(6));
+
+        assertThat(exploration).isInstanceOf(Exploration.Holds.class);
+        assertThat(exploration.summary().tally().states()).isEqualTo(states);
+        assertThat(exploration.summary().tally().orbits()).isEqualTo(orbits);
+    }
+
     @Test
     void claims_hold_within_a_bound_that_is_asked_for() {
         Protocol<?> floodMin = Catalog.find("FloodMin").orElseThrow().load(4, Map.of());

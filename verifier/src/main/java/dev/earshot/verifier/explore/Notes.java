@@ -7,6 +7,7 @@ import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.search.Searches;
+import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.SenderOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,10 +89,7 @@ public final class Notes {
                     + " phases and a later copy of every state showed no difference");
         }
         if (done.plan().symmetric()) {
-            notes.add("states that differ in the names of processes are explored as one; "
-                    + (!done.plan().triesNames()
-                            ? "no code names a process"
-                            : "every situation met was run under all names"));
+            notes.add("states that differ in the names of processes are explored as one; " + whyAlike(done.plan()));
         }
         if (done.plan().permutesValues()) {
             notes.add("states that differ in a permutation of the values are explored as one; everything met was run"
@@ -108,5 +106,13 @@ public final class Notes {
                     found * found / Math.pow(2, 65)));
         }
         return notes;
+    }
+
+    private static String whyAlike(SearchSpace<?> plan) {
+        if (plan.triesNames()) {
+            return "every situation met was run under all names";
+        }
+        return "no code names a process"
+                + (plan.triesPicks() ? ", and no update depends on which message any() or maxBy() takes" : "");
     }
 }

@@ -24,6 +24,8 @@ import java.util.Optional;
  *     by the order of senders
  * @param tellsSendersApart whether the processes may do so, claims and assumptions aside: if not, an update depends on
  *     the contents of messages, and on how often each was received
+ * @param onlyPicks whether nothing tells processes apart but {@code any} and {@code maxBy}, with conditions and keys
+ *     that depend on the content of a message alone
  * @param claimsChange whether a claim may have side effects, so that its result for one process can depend on its
  *     evaluation for another
  * @param doubt why the code is not shown to be deterministic; empty if it is
@@ -33,16 +35,17 @@ public record CodeFacts(
         boolean tellsProcessesApart,
         boolean namesProcesses,
         boolean tellsSendersApart,
+        boolean onlyPicks,
         boolean claimsChange,
         Optional<String> doubt) {
     private static final String OUTPUT = "()Ljava/util/Optional;";
 
     /** The facts of code that is only known to be deterministic. */
-    public static final CodeFacts EVERYTHING = new CodeFacts(true, true, true, true, true, Optional.empty());
+    public static final CodeFacts EVERYTHING = new CodeFacts(true, true, true, true, false, true, Optional.empty());
 
     /** Keeps the doubt about determinism, and otherwise assumes that the code may do anything. */
     public CodeFacts withoutTheRest() {
-        return new CodeFacts(true, true, true, true, true, doubt);
+        return new CodeFacts(true, true, true, true, false, true, doubt);
     }
 
     /**
@@ -66,6 +69,7 @@ public record CodeFacts(
                 tellsApart(everything),
                 anything || everything.uses().contains(Known.Use.NUMBER_OF_PROCESS),
                 tellsApart(processes),
+                picks(everything) && !tellsApartOtherwise(everything) && !everything.tossesWhenGiven(),
                 anything || everything.changesByOthers(),
                 Optional.ofNullable(everything.doubt()));
     }
@@ -118,6 +122,14 @@ public record CodeFacts(
     }
 
     private static boolean tellsApart(Reach reach) {
+        return picks(reach) || tellsApartOtherwise(reach);
+    }
+
+    private static boolean picks(Reach reach) {
+        return reach.uses().contains(Known.Use.PICK);
+    }
+
+    private static boolean tellsApartOtherwise(Reach reach) {
         return reach.uses().contains(Known.Use.ANYTHING)
                 || reach.uses().contains(Known.Use.PROCESS)
                 || reach.uses().contains(Known.Use.COORDINATOR)

@@ -21,8 +21,8 @@ final class Jdk {
                     + " equals compare toString hashCode sum max min signum parseInt parseLong MAX_VALUE MIN_VALUE bitCount"
                     + " highestOneBit lowestOneBit numberOfLeadingZeros numberOfTrailingZeros reverse rotateLeft rotateRight"
                     + " compareUnsigned divideUnsigned remainderUnsigned toUnsignedInt toUnsignedLong toBinaryString toHexString";
-    private static final String FLOATING = NUMBER + " isNaN isInfinite isFinite doubleToLongBits doubleToRawLongBits"
-            + " longBitsToDouble floatToIntBits floatToRawIntBits intBitsToFloat parseDouble parseFloat NaN"
+    private static final String FLOATING = NUMBER + " isNaN isInfinite isFinite doubleToLongBits"
+            + " longBitsToDouble floatToIntBits intBitsToFloat parseDouble parseFloat NaN"
             + " POSITIVE_INFINITY NEGATIVE_INFINITY";
     private static final String EXACT = " abs max min addExact subtractExact multiplyExact negateExact incrementExact"
             + " decrementExact absExact toIntExact floorDiv floorMod signum sqrt floor ceil round rint multiplyHigh"
@@ -70,6 +70,9 @@ final class Jdk {
     private static final Map<String, Set<String>> OF_OWN_ORDER = table(
             "java/math/BigDecimal" + BIG + " setScale scale precision unscaledValue stripTrailingZeros movePointLeft"
                     + " movePointRight toPlainString",
+            // they tell apart NaNs, which compare as equal
+            "java/lang/Double doubleToRawLongBits",
+            "java/lang/Float floatToRawIntBits",
             "java/math/RoundingMode valueOf UP DOWN CEILING FLOOR HALF_UP HALF_DOWN HALF_EVEN UNNECESSARY");
 
     private static final String COLLECTION = " add addAll remove removeAll retainAll removeIf contains containsAll size"

@@ -28,6 +28,10 @@ final class Known {
         ROUND_NUMBER,
         /** Which process this is, or another. */
         PROCESS,
+        /** Which of the messages that qualify comes first. */
+        PICK,
+        /** A coin. */
+        COIN,
         /** Which process coordinates. */
         COORDINATOR,
         /** The number of a process, or how processes or messages print. */
@@ -52,7 +56,8 @@ final class Known {
                 case "position", "inTurn", "left", "right" -> Use.NUMBER_OF_PROCESS;
                 case "id" -> Use.PROCESS;
                 case "rotating" -> Use.COORDINATOR;
-                case "<init>", "n", "coin", "init", "rounds", "output" -> Use.NOTHING;
+                case "coin" -> Use.COIN;
+                case "<init>", "n", "init", "rounds", "output" -> Use.NOTHING;
                 default -> Use.ANYTHING;
             };
         }
@@ -60,7 +65,8 @@ final class Known {
             return switch (name) {
                 case "size", "isEmpty", "isMajority", "isComplete", "where", "count", "exists", "forAll" -> Use.NOTHING;
                 case "min", "max", "smallest", "smallestMostOften", "countOf" -> Use.OWN_ORDER;
-                case "has", "from", "any", "maxBy", "iterator" -> Use.PROCESS;
+                case "any", "maxBy" -> Use.PICK;
+                case "has", "from", "iterator" -> Use.PROCESS;
                 case "senders", "union", "intersection" -> Use.NUMBER_OF_PROCESS;
                 default -> Use.ANYTHING;
             };

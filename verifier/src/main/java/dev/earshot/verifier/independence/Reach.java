@@ -56,6 +56,8 @@ final class Reach {
     private boolean orders;
     /** Whether code that is not called by a process itself changes something. */
     private boolean changesByOthers;
+    /** Whether a coin is tossed by code that is given to be called, such as a condition on messages. */
+    private boolean tossesWhenGiven;
 
     Reach(Classes classes) {
         this.classes = classes;
@@ -381,10 +383,19 @@ final class Reach {
             }
         } else if (use == Known.Use.OWN_ORDER) {
             orders = true;
-            ownOrder |= method.owner().equals("java/math/BigDecimal");
+            ownOrder |= Jdk.owns(method.owner()) && !method.owner().equals("java/math/RoundingMode");
+        } else if (use == Known.Use.COIN) {
+            tossesWhenGiven |= because != Because.OF_PROCESS;
         } else {
+            // a second key of maxBy is compared by its own order
+            orders |= use == Known.Use.PICK && method.descriptor().contains("/Term;");
             uses.add(use);
         }
+    }
+
+    /** Whether a condition or a key may give two answers for one message, because it tosses a coin. */
+    boolean tossesWhenGiven() {
+        return tossesWhenGiven;
     }
 
     /** Whether messages are compared by the order or the equality that their class states. */

@@ -231,7 +231,7 @@ class AlteredTest {
             spec.assume(ValueFaults.onlyFirstLie(p -> 1));
             spec.property("one at most", g -> g.count(p -> p.hasLied) <= 1);
         });
-        CodeFacts namingNobody = new CodeFacts(false, true, false, true, false, Optional.empty());
+        CodeFacts namingNobody = new CodeFacts(false, true, false, true, false, false, Optional.empty());
         Searches<SelfDeceiving> mutant =
                 new Searches<>(Setup.of(protocol, ExplorationOptions.of(3)), namingNobody, true);
         Searches.Done<SelfDeceiving> done = mutant.run();

@@ -64,7 +64,7 @@ class ContentsTest {
     @ParameterizedTest
     @MethodSource("spaces")
     <P extends RoundProcess<?, ?>> void nothing_but_time_changes(Protocol<P> protocol, ExplorationOptions options) {
-        CodeFacts telling = new CodeFacts(false, true, true, true, true, Optional.empty());
+        CodeFacts telling = new CodeFacts(false, true, true, true, false, true, Optional.empty());
         Searches.Done<P> bySender = new Searches<>(Setup.of(protocol, options), telling, true).run();
 
         Searches.Done<P> byContents = new Searches<>(Setup.of(protocol, options)).run();

@@ -25,6 +25,8 @@ import java.util.Optional;
  * @param doubt why the code is not shown to be deterministic; empty if it is
  * @param order how the order of senders is taken
  * @param byContents whether updates depend only on the contents of what was received, and how often
+ * @param triesPicks whether that must be tested in every order of the contents, because the code calls {@code any} or
+ *     {@code maxBy}
  * @param permutesValues whether states that differ in a permutation of the values only are merged
  * @param bits for each number in a state
  * @param deadline when to stop
@@ -45,6 +47,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
         Optional<String> doubt,
         SenderOrder order,
         boolean byContents,
+        boolean triesPicks,
         boolean permutesValues,
         int bits,
         Deadline deadline,
@@ -65,11 +68,10 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
             Setup<P> setup, Kept kept, CodeFacts code, int bound, LocalStates locals, int bits, Deadline deadline) {
         boolean choosesCoordinator = kept.coordinator() && setup.everyChoice();
         boolean takesTurns = kept.coordinator() && !setup.everyChoice();
-        boolean triesNames = code.tellsProcessesApart() || kept.senders();
-        boolean symmetric = setup.options().renames()
-                && kept.symmetric()
-                && !kept.heard()
-                && !takesTurns
+        boolean renames = setup.options().renames() && kept.symmetric() && !kept.heard() && !takesTurns;
+        boolean triesPicks = renames && code.onlyPicks() && !kept.senders();
+        boolean triesNames = !triesPicks && (code.tellsProcessesApart() || kept.senders());
+        boolean symmetric = renames
                 // what is given is not tried under other names
                 && (!code.namesProcesses() || setup.protocol().spec().given().isEmpty())
                 && (!triesNames || setup.n() <= MOST_NAMES_TRIED);
@@ -94,7 +96,8 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
                 !code.claimsChange() && code.doubt().isEmpty(),
                 code.doubt(),
                 order(kept, symmetric && !code.namesProcesses() && setup.n() <= MOST_IN_ANY_ORDER),
-                !code.tellsSendersApart() && !kept.senders(),
+                triesPicks || !code.tellsSendersApart() && !kept.senders(),
+                triesPicks,
                 setup.options().renames()
                         && kept.valuesAlike()
                         && !kept.heard()
@@ -181,6 +184,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
                 doubt,
                 order,
                 byContents,
+                triesPicks,
                 permutesValues,
                 bits,
                 deadline,
@@ -195,7 +199,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
                 : rounds.period() > 0 ? rounds.period() : rounds.bound() + 1;
     }
 
-    /** Whether one order of senders stands for others, and this is not tested. */
+    /** Whether one order of senders stands for others, and this is not tested under renaming. */
     public boolean forgetsOrder() {
         return byContents || !triesNames;
     }

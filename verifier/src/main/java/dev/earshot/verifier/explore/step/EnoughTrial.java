@@ -40,6 +40,8 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
     private final boolean named;
     /** Whether updates and these answers go by contents only. */
     private final boolean byContents;
+    /** Whether they may go by the order in which the contents first occur, too. */
+    private final boolean triesPicks;
 
     private final boolean everyChoice;
     private final LocalStep<P> step;
@@ -69,6 +71,7 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
         this.locals = plan.locals();
         this.named = plan.triesNames();
         this.byContents = plan.byContents();
+        this.triesPicks = plan.triesPicks();
         this.everyChoice = plan.setup().everyChoice();
         this.step = step;
         this.chosen = new Chosen(n, everyChoice, plan.kept());
@@ -198,10 +201,18 @@ public final class EnoughTrial<P extends RoundProcess<?, ?>> {
     }
 
     private void ask(ProcessHost<P> host) {
+        if (triesPicks) {
+            ContentOrders.each(received, order -> ask(host, order));
+        } else {
+            ask(host, received);
+        }
+    }
+
+    private void ask(ProcessHost<P> host, int[] mailbox) {
         slots.clear();
         for (int q = 0; q < n; q++) {
-            if (received[q] != 0) {
-                slots.put(q, step.messageNumbered(received[q]));
+            if (mailbox[q] != 0) {
+                slots.put(q, step.messageNumbered(mailbox[q]));
             }
         }
         try {

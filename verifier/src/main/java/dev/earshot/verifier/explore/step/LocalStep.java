@@ -84,6 +84,10 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private final boolean repeats;
     /** Whether one order of senders stands for others. */
     private final boolean forgetsOrder;
+    /** The situations, their messages sorted, that were run in every order of contents; null if none must be. */
+    private final VectorTable triedPicks;
+
+    private final int[] sorted;
 
     /** @param values how values are permuted, to try whether they are alike, or null */
     private LocalStep(SearchSpace<P> plan, ValuePermutations<P> values) {
@@ -107,6 +111,8 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         this.updateKey = new int[n + 4];
         this.repeats = plan.doubt().isPresent();
         this.forgetsOrder = plan.forgetsOrder();
+        this.triedPicks = plan.triesPicks() ? new VectorTable(n + 4) : null;
+        this.sorted = new int[n];
         messages.add(null);
         messageKeys.add(null);
     }
@@ -136,6 +142,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         return sendKeys.bytes()
                 + (long) sent.size() * (Memory.OF_ARRAY + (n + 1L) * Integer.BYTES)
                 + updateKeys.bytes()
+                + (triedPicks == null ? 0 : triedPicks.bytes())
                 + (long) updated.length * Integer.BYTES
                 + (long) messages.size() * (Memory.OF_ENTRY + Memory.OF_VALUE)
                 + severalBytes;
@@ -280,19 +287,49 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
      * @param mailbox the messages by number, from place {@code from} on
      */
     public int update(int round, int coordinator, int p, int local, int[] mailbox, int from) {
+        if (triedPicks != null) {
+            return whicheverIsPicked(round, coordinator, p, local, mailbox, from);
+        }
         return anyOrder == null
                 ? remembered(round, coordinator, p, local, mailbox, from)
                 : remembered(
                         round, relative(coordinator, p), 0, local, anyOrder.arranged(coordinator, p, mailbox, from), 0);
     }
 
-    private int remembered(int round, int coordinator, int p, int local, int[] mailbox, int from) {
+    /**
+     * The outcome that an update has in every order of senders; see {@link ContentOrders}.
+     *
+     * @throws Refinement if it has several
+     */
+    private int whicheverIsPicked(int round, int coordinator, int p, int local, int[] mailbox, int from) {
+        System.arraycopy(mailbox, from, sorted, 0, n);
+        Arrays.sort(sorted);
+        int outcome = remembered(round, coordinator, p, local, sorted, 0);
+        if (triedPicks.add(key(round, coordinator, p, local, sorted, 0)) >= 0) {
+            deadline.check();
+            ContentOrders.each(sorted, order -> {
+                if (remembered(round, coordinator, p, local, order, 0) != outcome) {
+                    throw new Refinement(
+                            Refinement.What.SENDERS,
+                            protocol.roundName(round) + ".update depends on which message comes first");
+                }
+            });
+        }
+        return outcome;
+    }
+
+    /** The situation as a key, in an array that is reused. */
+    private int[] key(int round, int coordinator, int p, int local, int[] mailbox, int from) {
         updateKey[0] = round;
         updateKey[1] = coordinator + 1;
         updateKey[2] = p;
         updateKey[3] = local;
         System.arraycopy(mailbox, from, updateKey, 4, n);
-        int added = updateKeys.add(updateKey);
+        return updateKey;
+    }
+
+    private int remembered(int round, int coordinator, int p, int local, int[] mailbox, int from) {
+        int added = updateKeys.add(key(round, coordinator, p, local, mailbox, from));
         if (added < 0) {
             return updated[~added];
         }
