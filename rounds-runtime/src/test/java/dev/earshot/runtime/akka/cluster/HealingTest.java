@@ -207,6 +207,19 @@ class HealingTest {
 
     @Test
     @Tag("heavy")
+    void a_partition_heals_and_the_connections_stay_where_round_trips_are_long() throws IOException {
+        prepare(true);
+        proxies.forEach(proxy -> proxy.latencyMillis = 200);
+        start("");
+
+        partition(proxies);
+
+        pair.awaitHeard();
+        pair.awaitSteady(proxies.get(0));
+    }
+
+    @Test
+    @Tag("heavy")
     void frames_that_take_longer_than_a_silence_arrive() throws IOException {
         prepare(false);
         start("");

@@ -39,6 +39,9 @@ final class SilentProxy implements AutoCloseable {
     /** What each new connection waits before it forwards. */
     volatile long delayMillis;
 
+    /** What is added each time that bytes are forwarded, in either direction. */
+    volatile long latencyMillis;
+
     volatile int bytesPerSecond = Integer.MAX_VALUE;
 
     SilentProxy(String address, int port, String target) throws IOException {
@@ -107,7 +110,8 @@ final class SilentProxy implements AutoCloseable {
                 if (seen <= 4 && seen + length > 4) {
                     pipe.stream = bytes[(int) (4 - seen)];
                 }
-                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(length) / bytesPerSecond);
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(latencyMillis)
+                        + TimeUnit.SECONDS.toNanos(length) / bytesPerSecond);
                 if (!pipe.cut) {
                     to.getOutputStream().write(bytes, 0, length);
                 }
