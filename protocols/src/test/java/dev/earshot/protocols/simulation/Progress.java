@@ -24,6 +24,12 @@ final class Progress {
     /** More for each open instance: a full member lets an instance wait for 2 s before it gives way. */
     static final long PER_INSTANCE = 4 * SECOND;
 
+    /**
+     * More for Ben-Or, whose coins may disagree for any number of phases. Without one member a phase takes two timeouts
+     * of at most 2 s, and the coins agree with a chance of at least 1/4: 100 phases fail once in 10^12 runs.
+     */
+    static final long FOR_COINS = 400 * SECOND;
+
     private static final long RETRY = 250 * MILLISECOND;
 
     private record Debt(int member, Name name) {}
@@ -111,13 +117,14 @@ final class Progress {
         }
         silent = world.dice.among(world.hosts);
         silent.say("falls silent");
-        silent.pauseUntil(world.agenda.now() + 2 * DECIDING);
+        silent.pauseUntil(world.agenda.now() + 2 * (DECIDING + FOR_COINS));
         proposeToAll(afterHighest(), true);
         awaitDebts(DECIDING);
         world.count(Path.DECIDED_WITHOUT_A_MEMBER);
     }
 
-    private void awaitDebts(long bound) {
+    private void awaitDebts(long usual) {
+        long bound = usual + (world.scenario.algorithm() == Algorithm.BEN_OR ? FOR_COINS : 0);
         long begin = world.agenda.now();
         while (!debts.isEmpty()) {
             if (!world.agenda.step(begin + bound)) {
