@@ -77,6 +77,7 @@ class OverloadTest {
     void a_watched_group_decides_20000_proposals_at_once_under_loss_a_pause_and_a_crash() {
         try (Group<Integer, Integer> group = Group.of(3, PROTOCOL)
                 .faults(Faults.seeded(1).loss(0.1))
+                .timeout(Duration.ofMillis(50))
                 .watched()
                 .start()) {
             group.pause(Pid.of(1), Duration.ofMillis(200));
