@@ -142,15 +142,23 @@ final class LastingObjects {
         }
     }
 
-    /** A lambda: its code, and what it captured. */
+    /** A lambda: its code, that of its interfaces, and what it captured. */
     private void lambda(Open at) {
+        for (Class<?> each : at.object().getClass().getInterfaces()) {
+            reach.use(each);
+        }
+        if (at.object() instanceof Comparable) {
+            reach.statesOwnOrder();
+        }
+        // a condition on messages can call it, wherever it was made
+        Reach.Because because = at.because() == Reach.Because.OF_PROCESS ? Reach.Because.GIVEN : at.because();
         try {
             Method method = at.object().getClass().getDeclaredMethod("writeReplace");
             method.setAccessible(true);
             SerializedLambda form = (SerializedLambda) method.invoke(at.object());
             Signature code =
                     new Signature(form.getImplClass(), form.getImplMethodName(), form.getImplMethodSignature());
-            reach.invoke(code, at.because(), at.where());
+            reach.invoke(code, because, at.where());
             for (int i = 0; i < form.getCapturedArgCount(); i++) {
                 open.add(new Open(form.getCapturedArg(i), "what " + at.where() + " captured", at.because()));
             }

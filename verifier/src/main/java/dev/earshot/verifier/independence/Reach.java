@@ -96,6 +96,11 @@ final class Reach {
         uses.add(Known.Use.NUMBER_OF_PROCESS);
     }
 
+    /** Some object is compared by code of the author. */
+    void statesOwnOrder() {
+        ownOrder = true;
+    }
+
     /** It cannot be seen what the code does. */
     void anything(String why) {
         uses.add(Known.Use.ANYTHING);

@@ -3,6 +3,7 @@ package dev.earshot.verifier.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.specs.IntTerm;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.ProtocolException;
@@ -17,6 +18,7 @@ import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.independence.CodeFacts;
+import java.io.Serializable;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -174,6 +176,56 @@ class PicksTest {
         }
     }
 
+    /** A key that beats every other, so that the last message wins. */
+    interface Key extends Comparable<Key>, Serializable {}
+
+    /** It notices 0, 1, 0 by a key that is a lambda, which no code of the process makes. */
+    static final class IsHandedAKey<K> extends OfNumbers {
+        private final K key;
+
+        IsHandedAKey(K key) {
+            this.key = key;
+        }
+
+        @Override
+        void hear(Mailbox<Integer> in) {
+            if (in.isComplete() && in.count(m -> m == 0) == 2 && in.exists(m -> m == 1)) {
+                got = in.any() == 0 && in.maxBy(m -> 0, m -> (Key) key) == 0 ? 1 : 0;
+            }
+        }
+    }
+
+    /** It notices 0, 1, 0 by such a lambda that counts the messages. */
+    static final class IsHandedACounter<C> extends OfNumbers {
+        private final C counter;
+
+        IsHandedACounter(C counter) {
+            this.counter = counter;
+        }
+
+        @Override
+        @SuppressWarnings("unchecked")
+        void hear(Mailbox<Integer> in) {
+            if (in.isComplete() && in.count(m -> m == 0) == 2) {
+                got = 0;
+                int second = in.where(m -> ((IntTerm<OfNumbers>) counter).of(this) == 1)
+                        .any();
+                got = second == 1 ? 1 : 0;
+            }
+        }
+    }
+
+    /** Counts in a method that is not the lambda's own. */
+    interface Counter extends IntTerm<OfNumbers> {
+        int step();
+
+        @Override
+        default int of(OfNumbers process) {
+            process.got += step();
+            return process.got - step();
+        }
+    }
+
     static final class AsksItsPlace extends OfNumbers {
         @Override
         void hear(Mailbox<Integer> in) {
@@ -237,6 +289,9 @@ class PicksTest {
     }
 
     static Stream<Named<?>> unlike() {
+        Key last = other -> 1;
+        IntTerm<OfNumbers> counter = p -> p.got++;
+        Counter byDefault = () -> 1;
         return Stream.concat(
                 byOrder(),
                 Stream.of(
@@ -245,6 +300,9 @@ class PicksTest {
                         protocol(Iterates::new),
                         protocol(RanksNotNumbers::new),
                         protocol(TossesInACondition::new),
+                        protocol(() -> new IsHandedAKey<>(last)),
+                        protocol(() -> new IsHandedACounter<>(counter)),
+                        protocol(() -> new IsHandedACounter<>(byDefault)),
                         protocol(AsksItsPlace::new)));
     }
 
