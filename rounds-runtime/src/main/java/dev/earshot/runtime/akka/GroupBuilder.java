@@ -130,7 +130,10 @@ public final class GroupBuilder<I, O> {
         return this;
     }
 
-    /** The results of this many past instances are kept for processes that come too late; 4,096 by default. */
+    /**
+     * The results of this many past instances are kept for processes that come too late; 4,096 by default. Those that
+     * some process still lacks are kept in any case.
+     */
     public GroupBuilder<I, O> archived(int results) {
         archived = atLeast("archived", results);
         return this;

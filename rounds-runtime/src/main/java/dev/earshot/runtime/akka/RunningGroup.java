@@ -81,6 +81,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
                 .timersPerTick(MemberActor.TIMERS)
                 .faults(faults.from(p, n))
                 .overseen()
+                .retainUntilOver()
                 .build();
     }
 

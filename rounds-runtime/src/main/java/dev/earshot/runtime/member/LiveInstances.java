@@ -5,7 +5,9 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -23,6 +25,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final Outcomes<P> outcomes;
     private final MachinePool<P> machines;
     private final PastResults archive;
+    /** The results of instances that have ended here and are not over; null if only the archive keeps results. */
+    private final Map<Long, Object> retained;
+
     private final LiveInstance.Table<P> live = new LiveInstance.Table<>();
     private UsedNumbers used = new UsedNumbers();
 
@@ -30,6 +35,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             ProcessContext<P> context,
             int mostLive,
             PastResults archive,
+            boolean retains,
             long seed,
             Turn<P> turn,
             Deadlines<P> deadlines,
@@ -44,6 +50,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
         this.archive = archive;
+        this.retained = retains ? new HashMap<>() : null;
     }
 
     /** Returns null if the instance is not live. */
@@ -129,6 +136,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
             done.told(it);
             stop(it);
         }
+        release(number);
     }
 
     void over(long number) {
@@ -136,7 +144,15 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         if (it != null) {
             done.told(it);
             turn.of(it).allDone();
-            reclaimIfEnded(it);
+            reclaim(it);
+        } else {
+            release(number);
+        }
+    }
+
+    private void release(long number) {
+        if (retained != null) {
+            retained.remove(number);
         }
     }
 
@@ -148,6 +164,9 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     /** Frees the instance if its machine has ended. Call this after each event. */
     void reclaimIfEnded(LiveInstance<P> it) {
         if (it.machine.hasEnded()) {
+            if (retained != null && it.result != null) {
+                retained.put(it.number, it.result);
+            }
             reclaim(it);
         }
     }
@@ -179,17 +198,27 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         machines.clear();
         deadlines.clear();
         archive.clear();
+        if (retained != null) {
+            retained.clear();
+        }
     }
 
     /** Returns null if no result is known. */
     Object result(long number) {
         LiveInstance<P> it = get(number);
-        return it == null ? archive.get(number) : it.result;
+        if (it != null) {
+            return it.result;
+        }
+        Object archived = archive.get(number);
+        return archived == null && retained != null ? retained.get(number) : archived;
     }
 
     SortedMap<Long, Object> results() {
         SortedMap<Long, Object> all = new TreeMap<>();
         archive.addTo(all);
+        if (retained != null) {
+            all.putAll(retained);
+        }
         inOrder().stream().filter(it -> it.result != null).forEach(it -> all.put(it.number, it.result));
         return all;
     }

@@ -60,6 +60,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         private int mostLive = Integer.MAX_VALUE;
         private int archived = 1 << 12;
         private int timersPerTick = Integer.MAX_VALUE;
+        private boolean retains;
         private long seed;
         private Journal<? super P> journal = Journal.none();
         private Joining<P> joining = Joining.whenTold();
@@ -96,6 +97,15 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
                 throw new IllegalArgumentException(count + " timers per tick; at least 1 is needed");
             }
             timersPerTick = count;
+            return this;
+        }
+
+        /**
+         * Retains each result, beyond the archive's limit, until its instance is {@linkplain MemberMachine#over over}
+         * or abandoned. The driver must call one of the two for every instance.
+         */
+        public Builder<P> retainUntilOver() {
+            retains = true;
             return this;
         }
 
@@ -196,7 +206,7 @@ public final class MemberMachine<P extends RoundProcess<?, ?>> {
         this.outcomes = new Outcomes<>(self());
         this.turn = new Turn<>(context, environment, outbox, deadlines, done, outcomes, ports.journal, ports.noticeDue);
         this.live = new LiveInstances<>(
-                context, ports.mostLive, ports.archive(), ports.seed, turn, deadlines, done, outcomes);
+                context, ports.mostLive, ports.archive(), ports.retains, ports.seed, turn, deadlines, done, outcomes);
         Joining<P> joining = ports.joining;
         this.router = new MessageRouter<>(
                 context,

@@ -176,6 +176,23 @@ class MemberMachineTest {
     }
 
     @Test
+    void a_result_outlasts_the_archive_until_it_is_over_if_the_driver_wishes() {
+        members.add(builder(0).limits(10, 1).overseen().retainUntilOver().build());
+        members.add(builder(1).limits(10, 1).overseen().build());
+        members.add(builder(2).build());
+        members.get(2).crash();
+        for (int number = 1; number <= 2; number++) {
+            start(number);
+            runUntil(number * SECOND);
+        }
+
+        assertThat(members.get(0).result(1)).isNotNull();
+        assertThat(members.get(1).result(1)).isNull();
+        members.get(0).over(1);
+        assertThat(members.get(0).result(1)).isNull();
+    }
+
+    @Test
     void nothing_leaves_during_a_sync() {
         MemberMachine<ToyLastVoting<Integer>> member = builder(1).syncTime(7).build();
         member.start(1, 1, new Told(3), 100);
