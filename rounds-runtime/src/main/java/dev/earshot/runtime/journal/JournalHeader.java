@@ -5,10 +5,8 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.identity.Identity;
-import java.io.IOException;
-import java.io.InputStream;
+import dev.earshot.runtime.identity.Release;
 import java.util.Arrays;
-import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
@@ -25,24 +23,8 @@ record JournalHeader(int format, String release, int process, Identity identity)
     private static final Pattern OWNER = Pattern.compile("p(\\d{1,9}) of (.*)");
     private static final Codec<String> TEXT = Codec.of(String.class);
 
-    private static final String RELEASE = ownRelease();
-
-    /** Maven's descriptor, unlike the manifest, stays Earshot's when a user merges jars. */
-    private static String ownRelease() {
-        Properties descriptor = new Properties();
-        try (InputStream in = JournalHeader.class.getResourceAsStream(
-                "/META-INF/maven/dev.earshot/earshot-rounds-runtime/pom.properties")) {
-            if (in != null) {
-                descriptor.load(in);
-            }
-        } catch (IOException e) {
-            return "(unknown)";
-        }
-        return descriptor.getProperty("version", "(from classes)");
-    }
-
     static JournalHeader of(int process, Identity identity) {
-        return new JournalHeader(Sectors.FORMAT, RELEASE, process, identity);
+        return new JournalHeader(Sectors.FORMAT, Release.OWN, process, identity);
     }
 
     /**

@@ -2,9 +2,9 @@ package dev.earshot.runtime.wire;
 
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.identity.Release;
 import dev.earshot.specs.api.Internal;
 import java.util.Base64;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
@@ -21,10 +21,9 @@ public record Greeting(String text) {
 
     /** The greeting of a member of this release. */
     public static Greeting of(int process, Identity identity) {
-        String release = Greeting.class.getPackage().getImplementationVersion();
         return new Greeting("p" + process + OF + identity.text()
                 + "\nwire=" + Wire.LATEST
-                + "\nrelease=" + Objects.requireNonNullElse(release, "unpackaged")
+                + "\nrelease=" + Release.OWN
                 + "\nidentity=" + Base64.getEncoder().encodeToString(identity.bytes()));
     }
 
