@@ -3,6 +3,8 @@ package dev.earshot.protocols.simulation;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.member.Batch;
 import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.Stamp;
+import dev.earshot.runtime.wire.Trailer;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.StringJoiner;
@@ -86,9 +88,9 @@ final class Entries {
                 text.add("hello of " + tag(hello.incarnation()) + ", accepts " + tag(hello.accepted()) + " above "
                         + hello.floor() + ", shows token " + tag(frame.token().low()) + ", offers "
                         + tag(hello.offered().low()));
-            } else if (part instanceof Frame.Stamp stamp) {
+            } else if (part instanceof Stamp stamp) {
                 text.add("journal at " + stamp.position() + " in start " + tag(stamp.id()));
-            } else if (part instanceof Frame.Trailer trailer) {
+            } else if (part instanceof Trailer trailer) {
                 text.add("journal at " + trailer.journal() + ", remembers " + trailer.remembered() + ", confirms "
                         + trailer.confirmed().map(Object::toString).orElse("nothing"));
             }

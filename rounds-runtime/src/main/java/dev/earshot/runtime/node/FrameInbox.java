@@ -4,6 +4,8 @@ import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Links;
+import dev.earshot.runtime.wire.Stamp;
+import dev.earshot.runtime.wire.Trailer;
 import dev.earshot.runtime.wire.Wire;
 import java.util.List;
 
@@ -39,11 +41,11 @@ final class FrameInbox {
         if (first instanceof Frame.Hello hello) {
             hello(frame, hello, now);
         } else if (links.proves(frame.from(), frame.token())
-                && links.listensTo(frame.from(), first instanceof Frame.Stamp stamp ? stamp : null)
+                && links.listensTo(frame.from(), first instanceof Stamp stamp ? stamp : null)
                 && links.isLinked(frame.from())) {
             groups.suspect(contacts.heard(frame.from(), now));
             parts.forEach(part -> pass(frame.from(), part));
-        } else if (parts.stream().anyMatch(part -> !(part instanceof Frame.Stamp))) {
+        } else if (parts.stream().anyMatch(part -> !(part instanceof Stamp))) {
             unlinked++;
         }
     }
@@ -57,8 +59,7 @@ final class FrameInbox {
     }
 
     private void hello(Frame frame, Frame.Hello hello, long now) {
-        Frame.Trailer trailer =
-                frame.parts().size() > 1 ? (Frame.Trailer) frame.parts().get(1) : null;
+        Trailer trailer = frame.parts().size() > 1 ? (Trailer) frame.parts().get(1) : null;
         boolean wasLinked = links.isLinked(frame.from());
         if (links.hello(frame.from(), frame.token(), hello, trailer, groups.heard())) {
             contacts.reports(

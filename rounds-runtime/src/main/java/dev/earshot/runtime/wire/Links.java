@@ -173,8 +173,8 @@ public final class Links {
     /**
      * What frames of wire 2 say of this member's journal.
      */
-    public Frame.Stamp stamp() {
-        return new Frame.Stamp(lineage.current().id(), lineage.current().position());
+    public Stamp stamp() {
+        return new Stamp(lineage.current().id(), lineage.current().position());
     }
 
     /**
@@ -183,7 +183,7 @@ public final class Links {
      *
      * @param stamp null on wire 1
      */
-    public boolean listensTo(int from, Frame.@Nullable Stamp stamp) {
+    public boolean listensTo(int from, @Nullable Stamp stamp) {
         Link link = links[from];
         if (link.mark.id() != (stamp == null ? 0 : stamp.id())) {
             return false;
@@ -202,9 +202,9 @@ public final class Links {
      * @return whether it is of the process and the start that this member listens to
      * @throws RefusedException if this member must stop
      */
-    public boolean hello(int from, Token token, Frame.Hello hello, Frame.@Nullable Trailer trailer, InstanceSet heard) {
+    public boolean hello(int from, Token token, Frame.Hello hello, @Nullable Trailer trailer, InstanceSet heard) {
         Link link = links[from];
-        Frame.Trailer more = identity == null ? null : trailer;
+        Trailer more = identity == null ? null : trailer;
         if (!proves(from, token)) {
             link.answer = new Answer(hello.offered(), 0, 0);
             return false;
@@ -245,7 +245,7 @@ public final class Links {
         return true;
     }
 
-    private boolean fits(int from, Frame.Hello hello, Frame.@Nullable Trailer trailer) {
+    private boolean fits(int from, Frame.Hello hello, @Nullable Trailer trailer) {
         Optional<String> difference = difference(from, hello, trailer);
         if (difference.isPresent() && !admitted) {
             throw new RefusedException(difference.get());
@@ -254,7 +254,7 @@ public final class Links {
         return difference.isEmpty();
     }
 
-    private Optional<String> difference(int from, Frame.Hello hello, Frame.@Nullable Trailer trailer) {
+    private Optional<String> difference(int from, Frame.Hello hello, @Nullable Trailer trailer) {
         if (trailer == null ? hello.identity().equals(text) : trailer.identity().equals(identity)) {
             return Optional.empty();
         }
@@ -297,7 +297,7 @@ public final class Links {
     }
 
     /** Whether the hello is of the start that this member listens to. A confirmation of the mark makes it so. */
-    private boolean adopts(int from, Frame.Trailer trailer) {
+    private boolean adopts(int from, Trailer trailer) {
         Link link = links[from];
         Mark journal = trailer.journal();
         if (journal.id() != link.mark.id()) {
@@ -312,7 +312,7 @@ public final class Links {
                     .flatMap(own -> own.note(trailer.identity()))
                     .ifPresent(note -> notices.accept("notes that p" + from + " " + note));
         }
-        return listensTo(from, new Frame.Stamp(journal.id(), journal.position()));
+        return listensTo(from, new Stamp(journal.id(), journal.position()));
     }
 
     private void meet(int from, long other, InstanceSet heard) {
@@ -441,7 +441,7 @@ public final class Links {
                 shown,
                 List.of(
                         hello,
-                        new Frame.Trailer(
+                        new Trailer(
                                 Wire.LATEST,
                                 identity,
                                 lineage.current(),

@@ -33,7 +33,7 @@ final class Trailers {
         this.ownBytes = own.bytes();
     }
 
-    void write(Frame.Trailer trailer, ByteWriter out) {
+    void write(Trailer trailer, ByteWriter out) {
         ByteWriter scratch = new ByteWriter();
         entry(VERSION, it -> it.writeNumber(trailer.version()), scratch, out);
         out.writeNumber(IDENTITY);
@@ -61,7 +61,7 @@ final class Trailers {
     }
 
     /** Reads the rest of the frame. Empty if the sender speaks only wire 1. */
-    Optional<Frame.Trailer> read(ByteReader in) {
+    Optional<Trailer> read(ByteReader in) {
         byte[][] entries = new byte[SILENT + 1][];
         while (in.remaining() > 0) {
             long tag = in.readNumber(0, Long.MAX_VALUE);
@@ -76,7 +76,7 @@ final class Trailers {
         }
         byte[] identity = required(entries, IDENTITY);
         ByteReader remembered = new ByteReader(required(entries, REMEMBERED));
-        return Optional.of(new Frame.Trailer(
+        return Optional.of(new Trailer(
                 (int) version,
                 Arrays.equals(identity, ownBytes) ? own : Identity.read(identity),
                 Mark.read(new ByteReader(required(entries, JOURNAL))),

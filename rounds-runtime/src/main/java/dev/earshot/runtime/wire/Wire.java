@@ -97,7 +97,7 @@ public final class Wire {
     }
 
     /** Begins a frame of wire 2; messages and inputs follow. */
-    public static void writeHeader(int from, Token token, Frame.Stamp stamp, ByteWriter out) {
+    public static void writeHeader(int from, Token token, Stamp stamp, ByteWriter out) {
         out.writeByte(LATEST);
         writeSender(from, token, out);
         out.writeNumber(stamp.id());
@@ -125,7 +125,7 @@ public final class Wire {
             out.writeNumber(input.group());
             out.writeNumber(input.instance());
             inputs.write(input.value(), out);
-        } else if (part instanceof Frame.Trailer trailer) {
+        } else if (part instanceof Trailer trailer) {
             trailers.write(trailer, out);
         } else {
             out.writeByte(HELLO);
@@ -145,7 +145,7 @@ public final class Wire {
         Token token = new Token(in.readNumber(), in.readNumber());
         List<Frame.Part> parts = new ArrayList<>();
         if (version > VERSION) {
-            parts.add(new Frame.Stamp(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
+            parts.add(new Stamp(in.readNumber(), in.readNumber(0, Long.MAX_VALUE)));
         }
         while (in.remaining() > 0) {
             int kind = in.readChoice(INPUT);
@@ -154,7 +154,7 @@ public final class Wire {
                     throw new MalformedException("a hello has version " + VERSION + ", and this has " + version);
                 }
                 Frame.Hello hello = HELLOS.read(in);
-                Optional<Frame.Trailer> trailer = trailers.read(in);
+                Optional<Trailer> trailer = trailers.read(in);
                 return new Frame(from, token, trailer.isEmpty() ? List.of(hello) : List.of(hello, trailer.get()));
             }
             if (!proved.test(from, token)) {

@@ -28,7 +28,7 @@ class FrozenWireTest {
             new Wire(IDENTITY, 3, 2, Protocol.of(ToyLastVoting<String>::new), String.class, false);
     private static final Token TOKEN = new Token(7, -9);
     private static final Frame.Hello HELLO = new Frame.Hello(new Token(3, 4), TEXT, 11, 13, 500);
-    private static final Frame.Stamp STAMP = new Frame.Stamp(-5, 70);
+    private static final Stamp STAMP = new Stamp(-5, 70);
     private static final Frame.Input INPUT = new Frame.Input(2, 1, 301, "d");
 
     private static byte[] frozen(int version, String name) throws IOException {
@@ -61,7 +61,7 @@ class FrozenWireTest {
 
     @Test
     void hellos() throws IOException {
-        Frame.Trailer trailer = new Frame.Trailer(
+        Trailer trailer = new Trailer(
                 2,
                 IDENTITY,
                 new Mark(4, -5, 70),
@@ -80,8 +80,8 @@ class FrozenWireTest {
     void a_hello_of_a_later_version_is_read_without_its_unknown_entries() throws IOException {
         byte[] later = HexFormat.of().parseHex(HexFormat.of().formatHex(frozen(2, "hello")) + "7e04abcd" + "020206");
 
-        Frame.Trailer trailer =
-                (Frame.Trailer) WIRE.read(later, (from, token) -> true).parts().get(1);
+        Trailer trailer =
+                (Trailer) WIRE.read(later, (from, token) -> true).parts().get(1);
 
         assertThat(trailer.version()).isEqualTo(3);
         assertThat(trailer.demanded()).isEqualTo(demanded());

@@ -48,12 +48,12 @@ class WireTest {
 
     private byte[] frame(List<Frame.Part> parts) {
         ByteWriter out = new ByteWriter();
-        if (!parts.isEmpty() && parts.get(0) instanceof Frame.Stamp stamp) {
+        if (!parts.isEmpty() && parts.get(0) instanceof Stamp stamp) {
             Wire.writeHeader(1, TOKEN, stamp, out);
         } else {
             Wire.writeHeader(1, TOKEN, out);
         }
-        parts.stream().filter(part -> !(part instanceof Frame.Stamp)).forEach(part -> wire.write(part, out));
+        parts.stream().filter(part -> !(part instanceof Stamp)).forEach(part -> wire.write(part, out));
         return out.take();
     }
 
@@ -78,11 +78,10 @@ class WireTest {
         frames.add(frame(List.of(wire.input(0, 0, 5, VALUE))));
         frames.add(frame(List.of(new Frame.Hello(TOKEN, "who", 1, 2, 3))));
         Mark mark = new Mark(2, -5, 70);
-        frames.add(frame(List.of(new Frame.Stamp(-5, 70), wire.input(0, 0, 5, VALUE))));
+        frames.add(frame(List.of(new Stamp(-5, 70), wire.input(0, 0, 5, VALUE))));
         frames.add(frame(List.of(
                 new Frame.Hello(TOKEN, "who", 1, 2, 3),
-                new Frame.Trailer(
-                        2, wire.own(), mark, 2, mark, Optional.of(mark), InstanceSet.upTo(3), PidSet.all(2)))));
+                new Trailer(2, wire.own(), mark, 2, mark, Optional.of(mark), InstanceSet.upTo(3), PidSet.all(2)))));
         return frames;
     }
 
