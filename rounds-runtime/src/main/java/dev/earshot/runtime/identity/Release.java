@@ -22,8 +22,8 @@ public final class Release {
                 descriptor.load(in);
             }
         } catch (IOException e) {
-            return "(unknown)";
+            return "unknown";
         }
-        return descriptor.getProperty("version", "(from classes)");
+        return descriptor.getProperty("version", "unpackaged");
     }
 }

@@ -13,6 +13,8 @@ import org.jspecify.annotations.NullMarked;
 /** Reads the file of a journal into memory, without a lock. */
 @NullMarked
 final class JournalBytes {
+    private static final long LARGEST = 2L << 30;
+
     private JournalBytes() {}
 
     /**
@@ -48,7 +50,7 @@ final class JournalBytes {
     }
 
     private static byte[] allocate(long size) throws IOException {
-        if (size > Integer.MAX_VALUE - Disk.SECTOR) {
+        if (size >= LARGEST - Disk.SECTOR) {
             throw new IOException("it has " + size + " bytes, and a journal has less than 2 GiB");
         }
         try {
