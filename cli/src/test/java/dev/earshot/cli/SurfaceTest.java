@@ -203,6 +203,7 @@ class SurfaceTest {
             both("propose group.conf --inputs 1");
             both("status group.conf");
         }
+        both("journal journal");
 
         assertKept("groups");
     }
