@@ -38,7 +38,7 @@ final class JournalClasses {
         if (protocol != null) {
             Protocols.find(protocol, path);
         }
-        if (values != null && path.find(values).isEmpty()) {
+        if (values != null && named(values).isEmpty()) {
             throw new InputException("--values: there is no class " + values
                     + "; give its full name, as in dev.you.Order or dev.you.Shop$Order, and --classpath");
         }
@@ -90,10 +90,14 @@ final class JournalClasses {
         return Optional.of(JournalCodecs.of(protocol, values));
     }
 
+    private Optional<Class<?>> named(String name) {
+        return path.find(name).or(() -> path.find("java.lang." + name));
+    }
+
     /** A journal has only the simple name, so this looks in the usual places. */
     private Optional<Class<?>> values(String name, Class<?> protocol) {
         if (valuesOption != null) {
-            return path.find(valuesOption);
+            return named(valuesOption);
         }
         if (name.isEmpty()) {
             return Optional.of(Integer.class);

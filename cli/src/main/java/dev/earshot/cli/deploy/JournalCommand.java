@@ -72,6 +72,11 @@ public final class JournalCommand extends Question {
         for (Path file : files(console.resolve(place))) {
             JournalView view =
                     new JournalView(file, console.resolve(file), new JournalClasses(classes, protocol, values), all);
+            if (view.lacksBeginning() && !file.endsWith(FILE)) {
+                throw new InputException(
+                        "'" + file + "' does not begin as a journal does; name the folder that the"
+                                + " key journal of the group file gives, which is by default the folder journal beside that file");
+            }
             text.add(view.text());
             data.add(view.data());
             verdicts.add(view.verdict());

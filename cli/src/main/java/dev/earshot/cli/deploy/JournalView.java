@@ -251,4 +251,9 @@ final class JournalView {
     private static String hex(long incarnation) {
         return HexFormat.of().toHexDigits(incarnation);
     }
+
+    /** Whether not even its first sector is that of a journal. */
+    boolean lacksBeginning() {
+        return Integer.valueOf(0).equals(data.get("damage"));
+    }
 }

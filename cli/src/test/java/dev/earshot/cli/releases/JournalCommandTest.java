@@ -192,7 +192,7 @@ class JournalCommandTest {
     @Test
     void what_is_no_whole_journal_gets_an_error() throws IOException {
         byte[] sound = Files.readAllBytes(FrozenGroup.REBORN.unpack(2, folder).resolve("p0/journal"));
-        Files.write(folder.resolve("empty"), new byte[0]);
+        Files.write(Files.createDirectory(folder.resolve("empty")).resolve("journal"), new byte[0]);
         Files.write(folder.resolve("cut"), Arrays.copyOf(sound, 5000));
         Files.writeString(folder.resolve("text"), "name = demo\n".repeat(100));
         Files.createDirectory(folder.resolve("nothing"));
@@ -207,10 +207,10 @@ class JournalCommandTest {
                         .map(this::journal)
                         .map(it -> it.exit() + " " + it.err().split(";")[0]))
                 .containsExactly(
-                        "3 error: the journal empty is damaged at offset 0: its beginning is missing",
+                        "3 error: the journal empty/journal is damaged at offset 0: its beginning is missing",
                         "3 error: the journal cut is damaged at offset 5000: it had " + sound.length
                                 + " bytes and has 5000",
-                        "3 error: the journal text is damaged at offset 0: the checksum of a sector is wrong",
+                        "3 error: 'text' does not begin as a journal does",
                         "3 error: the journal huge is damaged at offset " + sound.length + ": it had " + sound.length
                                 + " bytes and has 3221225472",
                         "3 error: the journal link/p0/journal cannot be read: it is no regular file\n",

@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Behaviour {
     /** For code that hangs or is very slow. Giving up never makes two identities differ, so a clock does no harm. */
-    static final Duration PATIENCE = Duration.ofSeconds(20);
+    static final int PATIENCE_SECONDS = 20;
 
     /** The hashes: one of the initial states, and one of each round, where the last covers all later rounds. */
     static final int HASHES = 24;

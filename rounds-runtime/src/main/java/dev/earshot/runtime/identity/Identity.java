@@ -8,6 +8,7 @@ import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess.Revision;
 import dev.earshot.specs.lockstep.Protocol;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -73,7 +74,7 @@ public final class Identity {
         entries.put(Keys.RESULT, Shapes.joined(Stream.of(Shapes.stored(types.output()))));
         entries.put(Keys.ROUNDS, Shapes.joined(protocol.rounds().stream().map(Class::getSimpleName)));
         Map.Entry<String, String> behaviour = declared == null || declared.compareBehaviour()
-                ? Behaviour.of(protocol, n, values, Behaviour.PATIENCE)
+                ? Behaviour.of(protocol, n, values, Duration.ofSeconds(Behaviour.PATIENCE_SECONDS))
                 : Behaviour.unknown("its @Revision says so");
         entries.put(behaviour.getKey(), behaviour.getValue());
         return new Identity(entries);

@@ -110,7 +110,7 @@ final class Contacts {
                     + (unheard.isEmpty() ? "" : "; not of " + missing));
         } else {
             notices.say("waits for " + missing
-                    + ": it has no journal of before, so all others must say where it may have voted");
+                    + ": it has no earlier journal, so all others must say where it may have voted");
         }
     }
 }

@@ -57,6 +57,8 @@ final class Node<P extends RoundProcess<?, ?>> implements MemberThread.Turns, Po
     private long pausedUntil = System.nanoTime();
 
     static <P extends RoundProcess<?, ?>> Node<P> start(MemberBuilder<?, ?, P> settings, GroupConfig config, int self) {
+        // also starts SLF4J, which complains if two threads do that at once
+        MemberLog.debug(() -> "p" + self + " starts");
         Deque<Runnable> held = new ArrayDeque<>();
         try {
             Node<P> node = new Node<>(settings, config, self, held);

@@ -28,6 +28,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
 
 /**
  * The content of key files, checked: a key that fits a valid certificate with the right name, from a trusted authority.
@@ -96,6 +97,11 @@ record Credentials(KeyManager[] keys, X509ExtendedTrustManager trust) {
                     + chain[0].getNotBefore().toInstant() + " to "
                     + chain[0].getNotAfter().toInstant() + ", and not now; renew it, or set the clock");
         } catch (CertificateException e) {
+            List<String> uses = chain[0].getExtendedKeyUsage();
+            if (uses != null && !uses.contains(KeyPurposeId.id_kp_clientAuth.getId())) {
+                throw new RefusedException("the certificate " + files + " lacks the extended key usage clientAuth;"
+                        + " a client needs that, and a member needs it beside serverAuth");
+            }
             throw new RefusedException("the certificate " + files + " is not one that the authority "
                     + files.authority() + " has made for TLS clients; use the files of this group");
         }

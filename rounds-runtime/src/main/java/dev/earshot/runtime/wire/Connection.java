@@ -106,7 +106,7 @@ public final class Connection implements AutoCloseable {
             if (e instanceof MalformedException
                     || e instanceof SSLException && !(e.getCause() instanceof IOException)) {
                 throw new RefusedException(who + " does not fit: " + e.getMessage()
-                        + "; all of a group need the same file, classes, type of values, TLS and Earshot");
+                        + "; all of a group need the same group file, authority, algorithm and type of values");
             }
             throw e;
         }

@@ -320,7 +320,7 @@ public final class Links {
         List<Long> retired = new ArrayList<>(link.retired);
         if (link.incarnation != 0) {
             retired.add(link.incarnation);
-            notices.accept("meets a new p" + from + ", which has no journal of before");
+            notices.accept("meets a new p" + from + ", which has no earlier journal");
         }
         link.incarnation = other;
         link.retired = retired;

@@ -206,7 +206,7 @@ public final class Wire {
      */
     public Frame.Input input(int process, int group, long instance, Object value) {
         if (group < 0 || group >= groups || instance < 1 || instance > LAST_INSTANCE) {
-            throw new IllegalArgumentException("instance " + instance + " of group " + group
+            throw new IllegalArgumentException("there is no instance " + instance + " of group " + group
                     + "; groups are numbered from 0 to " + (groups - 1) + ", and instances from 1 to 2^62");
         }
         byte[] bytes;
