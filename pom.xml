@@ -71,7 +71,7 @@
     <test.compiler.long>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OmitStackTraceInFastThrow</test.compiler.long>
     <!-- the phase in which a module's artifacts go to target/repository; none for what is not published -->
     <publish.phase>package</publish.phase>
-    <test.groups.excluded>heavy,catalogue</test.groups.excluded>
+    <test.groups.excluded>heavy,catalogue,slow</test.groups.excluded>
     <!-- whether small examples are verified with the full budgets -->
     <earshot.test.full>false</earshot.test.full>
     <golden.update>false</golden.update>

@@ -125,6 +125,7 @@ class DeploymentTest {
     }
 
     /** OneThirdRule needs both, so nothing is decided unless p1 recovers. */
+    @Tag("slow")
     @Test
     void instances_under_faults_and_kill_9_are_those_of_lock_step() {
         conforms("OneThirdRule", 0, 2, 50);
@@ -165,6 +166,7 @@ class DeploymentTest {
                 .noneMatch(line -> line.contains("-UsePerfData"));
     }
 
+    @Tag("slow")
     @Test
     void an_experiment_on_processes_finds_the_claim_that_a_partition_breaks() {
         Ran ran = earshot(

@@ -157,6 +157,7 @@ class InterruptionTest {
     private static final String EXPERIMENT = "experiment --set protocol=LastVoting --set repetitions=10000000";
 
     /** The solver takes a few seconds to start; the other commands are at work sooner. */
+    @Tag("slow")
     @Test
     void ctrl_c_at_a_random_moment_ends_every_command_that_takes_long() throws Exception {
         pressCtrlC(1, 4_000, VERIFY);

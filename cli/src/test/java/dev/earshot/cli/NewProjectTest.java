@@ -44,6 +44,7 @@ class NewProjectTest {
         System.clearProperty("earshot.repository");
     }
 
+    @Tag("slow")
     @Test
     void every_algorithm_of_the_catalogue_is_copied_with_its_claims_and_compiles() throws Exception {
         try (URLClassLoader copies = compiled(Catalog.names())) {

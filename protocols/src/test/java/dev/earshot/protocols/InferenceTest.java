@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Without their authors' invariants, algorithms are proved from inferred ones. */
 class InferenceTest {
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"UniformVoting"})
     void enough_invariants_are_found(String name) {

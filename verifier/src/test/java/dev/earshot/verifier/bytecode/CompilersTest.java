@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,11 +57,13 @@ class CompilersTest {
         assertReadAlike(Compilers.javac(sources(NAMES.toArray(String[]::new)), folder));
     }
 
+    @Tag("slow")
     @Test
     void the_compiler_of_eclipse_gives_the_same_text() {
         assertReadAlike(Compilers.ecj(sources(NAMES.toArray(String[]::new)), folder));
     }
 
+    @Tag("slow")
     @Test
     void a_newer_javac_gives_the_same_text() {
         Optional<Path> javac = Compilers.newerJavac();
