@@ -36,18 +36,24 @@ final class FrozenInputs {
     private final int n;
     private final int lowest;
     private final int range;
+    private final Runnable failedAssertion;
     private int parts;
 
-    private FrozenInputs(Dice dice, int n) {
+    private FrozenInputs(Dice dice, int n, Runnable failedAssertion) {
+        this.failedAssertion = failedAssertion;
         this.dice = dice;
         this.n = n;
         this.range = dice.oneIn(4) ? 200 : n + 2;
         this.lowest = dice.oneIn(4) ? -range / 4 : 0;
     }
 
-    /** This many inputs for a group of n, drawn from one, two, three or many values; empty if none could be made. */
-    static List<@Nullable Object> of(ValueType type, int count, int n, Dice dice) {
-        FrozenInputs maker = new FrozenInputs(dice, n);
+    /**
+     * This many inputs for a group of n, drawn from one, two, three or many values; empty if none could be made.
+     *
+     * @param failedAssertion runs if an {@code assert} refuses a record, which it would not with assertions disabled
+     */
+    static List<@Nullable Object> of(ValueType type, int count, int n, Dice dice, Runnable failedAssertion) {
+        FrozenInputs maker = new FrozenInputs(dice, n, failedAssertion);
         int wanted = dice.oneIn(3) ? 2 * count : 1 + dice.below(3);
         List<@Nullable Object> values = new ArrayList<>();
         for (int failures = 0; values.size() < wanted && failures < TRIES; ) {
@@ -147,6 +153,13 @@ final class FrozenInputs {
         for (int i = 0; i < made.length; i++) {
             made[i] = value(components.get(i).type(), depth + 1);
         }
-        return RecordClass.of(type.raw()).make(made);
+        try {
+            return RecordClass.of(type.raw()).make(made);
+        } catch (RecordClass.Rejected e) {
+            if (e.getCause() instanceof AssertionError && type.raw().desiredAssertionStatus()) {
+                failedAssertion.run();
+            }
+            throw e;
+        }
     }
 }

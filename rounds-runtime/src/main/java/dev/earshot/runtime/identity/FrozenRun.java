@@ -83,7 +83,7 @@ final class FrozenRun<P extends RoundProcess<?, ?>> {
     long start() {
         long hash = 0;
         try {
-            for (Object input : FrozenInputs.of(types.input(), running, n, dice)) {
+            for (Object input : FrozenInputs.of(types.input(), running, n, dice, () -> failedAssertion = true)) {
                 ProcessHost<P> host = protocol.host(
                         n,
                         Pid.of(hosts.size()),

@@ -295,6 +295,20 @@ class IdentityTest {
                 .containsEntry("behaviour-1", ORIGINAL.entries().get("behaviour-1"));
     }
 
+    record Positive(int number) {
+        Positive {
+            if (number <= 0) {
+                throw new AssertionError(number);
+            }
+        }
+    }
+
+    @Test
+    void an_assertion_in_a_value_type_does_not_make_the_identity_depend_on_a_flag_of_the_jvm() {
+        assertThat(of(Variants.Echo.class, 4, Positive.class).entries())
+                .containsEntry("no-behaviour", "an assertion fails in its fixed runs, so they depend on -ea");
+    }
+
     private static Identity asking(IntPredicate oracle) {
         Variants.ORACLE.set(oracle);
         return of(Variants.Asking.class);
