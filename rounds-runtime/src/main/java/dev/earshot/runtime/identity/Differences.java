@@ -23,7 +23,7 @@ final class Differences {
     /** The most basic difference, with what to do about it. */
     static Optional<String> first(Identity here, Identity there) {
         Differences all = new Differences(here, there);
-        return all.names().or(all::revisions).or(all::shapes).or(all::behaviour);
+        return all.names().or(all::revisions).or(all::shapes).or(all::cases).or(all::behaviour);
     }
 
     /** What differs between two identities that fit, as a predicate whose subject is the other one. */
@@ -96,6 +96,17 @@ final class Differences {
                         i < ours.size() ? ours.get(i) : "",
                         i < theirs.size() ? theirs.get(i) : "")
                 + advice);
+    }
+
+    private Optional<String> cases() {
+        if (isRevised() || here.isComplete() == there.isComplete()) {
+            return Optional.empty();
+        }
+        return (here.isComplete() ? SealedTypes.inDoubt(here, there) : SealedTypes.inDoubt(there, here))
+                .map(type -> contrast("the class files are", here.get(Keys.CLASSES), there.get(Keys.CLASSES))
+                        + ", so the cases of the sealed type " + shown(type) + " may have another order, which an"
+                        + " earlier Earshot does not record; use the class files that the group began with until all"
+                        + " members are upgraded");
     }
 
     private Optional<String> behaviour() {

@@ -72,6 +72,7 @@ public final class Identity {
         entries.put(Keys.MESSAGES, Shapes.joined(types.messages().stream().map(Shapes::sent)));
         entries.put(Keys.INPUT, Shapes.joined(Stream.of(Shapes.sent(types.input()))));
         entries.put(Keys.RESULT, Shapes.joined(Stream.of(Shapes.stored(types.output()))));
+        SealedTypes.name(protocol, values, entries);
         entries.put(Keys.ROUNDS, Shapes.joined(protocol.rounds().stream().map(Class::getSimpleName)));
         Map.Entry<String, String> behaviour = declared == null || declared.compareBehaviour()
                 ? Behaviour.of(protocol, n, values, Duration.ofSeconds(Behaviour.PATIENCE_SECONDS))

@@ -22,6 +22,10 @@ final class Keys {
     static final String BEHAVIOUR = "behaviour-1";
     /** Why an identity has no such hashes. */
     static final String NO_BEHAVIOUR = "no-behaviour";
+    /** The name of a {@linkplain SealedTypes sealed type} with similar cases in the algorithm; absent if it has none. */
+    static final String SEALED_IN_ALGORITHM = "sealed-in-algorithm";
+    /** The same of the value type. */
+    static final String SEALED_IN_VALUES = "sealed-in-values";
     /** The names of the rounds of a phase, for messages only. */
     static final String ROUNDS = "rounds";
 

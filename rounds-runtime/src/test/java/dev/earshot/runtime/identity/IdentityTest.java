@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.codec.Bytes;
 import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import dev.earshot.specs.lockstep.Protocol;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -146,6 +151,64 @@ class IdentityTest {
         assertThat(difference(of(Variants.Echo.class, 4, OtherCases.Value.class), before)
                         .orElseThrow())
                 .startsWith("field 1 of the state is `x: Optional<[None: () | Some: (");
+    }
+
+    interface Ledger {
+        sealed interface Entry permits Deposit, Withdrawal {}
+
+        record Deposit(int cents) implements Entry {}
+
+        record Withdrawal(int cents) implements Entry {}
+    }
+
+    interface OtherLedger {
+        sealed interface Entry permits Withdrawal, Deposit {}
+
+        record Deposit(int cents) implements Entry {}
+
+        record Withdrawal(int cents) implements Entry {}
+    }
+
+    static final class Holding extends DecidingProcess<Ledger.Entry, Boolean> {
+        @Override
+        protected void init(Ledger.Entry input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Round<Boolean>() {
+                @Override
+                public void send(Outbox<Boolean> out) {}
+
+                @Override
+                public void update(Mailbox<Boolean> in) {}
+            });
+        }
+    }
+
+    private static Identity recompiled(Identity identity, Class<?> type) {
+        return Identity.ofText(identity.text().replace(fingerprint(type), "0123456789abcdef"));
+    }
+
+    @Test
+    void similar_sealed_cases_need_the_same_class_files_where_the_other_side_has_no_shapes() {
+        Identity before = of(Variants.Echo.class, 4, Ledger.Entry.class);
+        Identity reordered = of(Variants.Echo.class, 4, OtherLedger.Entry.class);
+        Identity unlike = of(Variants.Echo.class, 4, Before.Value.class);
+        Identity holding = of(Holding.class);
+        Identity old = Identity.ofText(before.text());
+
+        assertThat(difference(reordered, old).orElseThrow())
+                .startsWith("the class files are `")
+                .endsWith("so the cases of the sealed type Entry may have another order, which an earlier Earshot does"
+                        + " not record; use the class files that the group began with until all members are upgraded");
+        assertThat(difference(holding, recompiled(holding, Holding.class))).isPresent();
+        assertThat(difference(before, old)).isEmpty();
+        assertThat(difference(unlike, recompiled(unlike, Before.Value.class))).isEmpty();
+        assertThat(difference(before, recompiled(before, Variants.Echo.class))).isEmpty();
+        assertThat(difference(StoredForms.with(reordered, "revision", "1"), old))
+                .isEmpty();
+        assertThat(difference(StoredForms.with(before, "classes", "a+b").after(before), old))
+                .isEmpty();
     }
 
     @Test
