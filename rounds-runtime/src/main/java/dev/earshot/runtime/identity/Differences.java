@@ -117,7 +117,7 @@ final class Differences {
         String advice = differs(Keys.CLASSES)
                 ? "; use the same algorithm or, if the two are safe in one group, declare " + compatibleRevision()
                 : ", although its class files are the same; give it the same constants and settings or, if it depends"
-                        + " on something like hash order, declare @Revision(value = " + here.revision()
+                        + " on something like hash order, declare @RoundProcess.Revision(value = " + here.revision()
                         + ", compareBehaviour = false)";
         return Optional.of("the algorithm behaves differently here and there, " + where(place) + advice);
     }
@@ -143,7 +143,7 @@ final class Differences {
     }
 
     private String compatibleRevision() {
-        return "@Revision(value = " + (here.revision() + 1L) + ", compatibleFrom = " + here.revision()
+        return "@RoundProcess.Revision(value = " + (here.revision() + 1L) + ", compatibleFrom = " + here.revision()
                 + ") on the newer one";
     }
 

@@ -84,7 +84,7 @@ public final class Identity {
     private static void declare(Revision declared, Class<?> type, Map<String, String> entries) {
         int from = declared.compatibleFrom() == Revision.NONE ? declared.value() : declared.compatibleFrom();
         if (from < 0 || from > declared.value()) {
-            throw new ProtocolException(type.getName() + " has @Revision(value = " + declared.value()
+            throw new ProtocolException(type.getName() + " has @RoundProcess.Revision(value = " + declared.value()
                     + ", compatibleFrom = " + from + "); revisions are counted from 0, and compatibleFrom names an"
                     + " earlier one");
         }

@@ -73,7 +73,7 @@ class IdentityTest {
                     .as("n = %d", n)
                     .isEqualTo(Optional.of("the algorithm behaves differently here and there, first in round Decide;"
                                     + " use the same algorithm or, if the two are safe in one group, declare"
-                                    + " @Revision(value = 1, compatibleFrom = 0) on the newer one")
+                                    + " @RoundProcess.Revision(value = 1, compatibleFrom = 0) on the newer one")
                             .filter(even -> n % 2 == 0));
         }
     }
@@ -100,7 +100,7 @@ class IdentityTest {
                 .contains("field 2 of the state is `b: Integer` here and `b: int` there" + SAME_LAYOUT);
         assertThat(difference(of(Variants.Renamed.Vote.class), counters))
                 .contains("field 2 of the state is `c: int` here and `b: int` there; if only the name changed, declare"
-                        + " @Revision(value = 1, compatibleFrom = 0) on the newer one");
+                        + " @RoundProcess.Revision(value = 1, compatibleFrom = 0) on the newer one");
         assertThat(difference(of(Variants.RenamedAndRevised.Vote.class), counters))
                 .isEmpty();
     }
@@ -240,7 +240,8 @@ class IdentityTest {
         assertThat(difference(incompatible, fixed).orElseThrow()).contains("behaves differently");
         assertThatThrownBy(() -> of(Variants.FromTheFuture.Vote.class))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage(Variants.FromTheFuture.Vote.class.getName() + " has @Revision(value = 1, compatibleFrom"
+                .hasMessage(Variants.FromTheFuture.Vote.class.getName()
+                        + " has @RoundProcess.Revision(value = 1, compatibleFrom"
                         + " = 2); revisions are counted from 0, and compatibleFrom names an earlier one");
     }
 
@@ -382,7 +383,7 @@ class IdentityTest {
         assertThat(difference(asking(count -> count > 2), asking(count -> count > 3)))
                 .contains("the algorithm behaves differently here and there, first in round Decide, although its class"
                         + " files are the same; give it the same constants and settings or, if it depends on something"
-                        + " like hash order, declare @Revision(value = 0, compareBehaviour = false)");
+                        + " like hash order, declare @RoundProcess.Revision(value = 0, compareBehaviour = false)");
     }
 
     @Test
