@@ -10,7 +10,9 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.client.Contact;
 import dev.earshot.runtime.wire.Greeting;
+import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.runtime.wire.Wire;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,6 +68,7 @@ public final class StatusCommand extends Question {
         StringBuilder remarks = new StringBuilder();
         int up = 0;
         int unheard = 0;
+        boolean barred = false;
         for (int p = 0; p < contacts.size(); p++) {
             Contact contact = contacts.get(p);
             String state = contact.status()
@@ -89,6 +92,12 @@ public final class StatusCommand extends Question {
                 if (!silent.isEmpty()) {
                     remarks.append("p" + p + " does not hear " + String.join(", ", silent) + "\n");
                 }
+                long floor = contact.status().get().floor();
+                if (floor > Wire.LAST_INSTANCE - InstanceSet.ROOM) {
+                    barred = true;
+                    remarks.append("p" + p + " takes no part in instances up to " + floor + ", so it cannot vote;"
+                            + " upgrade all members, then stop it, move its journal away, and start it again\n");
+                }
             } else {
                 row.addAll(Collections.nCopies(rows.get(0).size() - 3, "-"));
                 row.add(contact.trouble());
@@ -107,7 +116,7 @@ public final class StatusCommand extends Question {
         summary.put("up", up);
         summary.put("unheard", unheard);
         return new Answer(
-                up == contacts.size() && unheard == 0 ? Exit.HOLDS : Exit.UNDECIDED,
+                up == contacts.size() && unheard == 0 && !barred ? Exit.HOLDS : Exit.UNDECIDED,
                 Table.of(rows) + remarks,
                 all,
                 summary);

@@ -76,6 +76,18 @@ class StatusCommandTest {
     }
 
     @Test
+    void a_member_that_a_stray_number_has_barred_from_all_instances_is_named() {
+        List<MemberStatus.Peer> peers = up(10, 0).status().orElseThrow().peers();
+        MemberStatus barred = new MemberStatus(true, 1L << 62, 1L << 62, 0, 0, -1, -1, 0, 0, peers);
+
+        Answer answer = status(up(0, 10), new Contact(Optional.of(barred), "", false));
+
+        assertThat(answer.exit()).isEqualTo(Exit.UNDECIDED);
+        assertThat(answer.text())
+                .contains("p1 takes no part in instances up to 4611686018427387904, so it cannot vote");
+    }
+
+    @Test
     void a_silence_in_one_direction_is_named_although_all_are_up() {
         Answer answer = status(up(0, 900, 3001), up(10, 0, 20), up(30, 40, 0));
 

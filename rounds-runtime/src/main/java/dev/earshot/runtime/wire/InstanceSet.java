@@ -23,7 +23,7 @@ public final class InstanceSet {
     public static final int MOST_RUNS = 64;
 
     /** A client can go on above a run that so many free numbers follow. */
-    private static final long ROOM = 1L << 32;
+    public static final long ROOM = 1L << 32;
 
     private static final int SHOWN = 4;
 
