@@ -17,8 +17,23 @@ import java.util.SplittableRandom;
  */
 public final class Faults {
     /** What is done to messages at one time; immutable. */
-    private record Conditions(Network network, List<PidSet> parts, List<LinkSet> cuts) {
+    private record Conditions(Network network, List<PidSet> parts, List<LinkSet> cuts, boolean onlyDelays) {
         static final Conditions NONE = new Conditions(Network.FAULTLESS, List.of(), List.of());
+
+        Conditions(Network network, List<PidSet> parts, List<LinkSet> cuts) {
+            this(
+                    network,
+                    parts,
+                    cuts,
+                    parts.isEmpty()
+                            && cuts.isEmpty()
+                            && network.adversary().delay() == 0
+                            && !network.capacity().isLimited()
+                            && network.linkLosses().isEmpty()
+                            && !network.loss().hasStates()
+                            && network.loss().inGood() == 0
+                            && !network.fifo());
+        }
 
         boolean divides(int from, int to) {
             for (int i = 0; i < cuts.size(); i++) {
@@ -207,6 +222,9 @@ public final class Faults {
         public long fate(int to, int phase, long now) {
             Conditions c = faults.conditions;
             Network network = c.network;
+            if (c.onlyDelays) {
+                return network.links().between(from, to).nanos(random);
+            }
             if (c.divides(from, to)) {
                 return LOST;
             }

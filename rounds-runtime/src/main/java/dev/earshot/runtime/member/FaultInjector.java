@@ -207,11 +207,15 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
 
     @Override
     public void flush(MemberMachine<P> member, long now) {
+        if (syncNanos == null) {
+            member.syncAndRelease();
+            return;
+        }
         // what came during one sync shares the next, also if it takes time to handle
         if (isSyncing() || (computes && delayed.next() <= released)) {
             return;
         }
-        long nanos = syncNanos != null && member.hasUnsynced() ? syncNanos.getAsLong() : 0;
+        long nanos = member.hasUnsynced() ? syncNanos.getAsLong() : 0;
         if (nanos > 0) {
             syncedAt = now + nanos;
             busyUntil = Math.max(busyUntil, now) + nanos;

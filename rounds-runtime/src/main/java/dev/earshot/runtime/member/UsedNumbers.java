@@ -25,7 +25,7 @@ public final class UsedNumbers {
 
     /** Whether the number is used. */
     public boolean contains(long number) {
-        return number <= highest && gapOf(number) == null;
+        return number <= highest && (gaps.isEmpty() || gapOf(number) == null);
     }
 
     private Map.Entry<Long, Long> gapOf(long number) {

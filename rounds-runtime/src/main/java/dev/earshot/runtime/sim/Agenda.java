@@ -25,17 +25,11 @@ final class Agenda {
 
     void set(int p, long time) {
         int i = size + p;
-        if (least[i] == time) {
-            return;
-        }
         least[i] = time;
-        while (i > 1) {
-            i >>= 1;
-            long smaller = Math.min(least[2 * i], least[2 * i + 1]);
-            if (least[i] == smaller) {
-                return;
-            }
-            least[i] = smaller;
+        // to stop where nothing changes costs more in mispredicted branches than it saves
+        for (long smaller = time; i > 1; i >>= 1) {
+            smaller = Math.min(smaller, least[i ^ 1]);
+            least[i >> 1] = smaller;
         }
     }
 
@@ -44,7 +38,7 @@ final class Agenda {
         if (p >= size) {
             return -1;
         }
-        int i = size + p;
+        int i = p == 0 ? 1 : size + p;
         while (least[i] > now) {
             while ((i & 1) == 1) {
                 i >>= 1;

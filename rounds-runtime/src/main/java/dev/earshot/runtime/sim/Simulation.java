@@ -307,6 +307,9 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
      * @throws RefusedException if that does not end: rounds whose messages take no time may follow each other for ever
      */
     public void settle() {
+        if (touchedCount == 0 && mail.isEmpty() && over.isEmpty()) {
+            return;
+        }
         long left = Math.max(MOST_AT_ONCE, 1000L * n * n);
         for (int i = 0; i < touchedCount; i++) {
             flush(members.get(touched[i]));
