@@ -42,6 +42,8 @@ public final class Paired {
         }
         String own = System.getProperty("java.class.path");
         if (args.length > 1) {
+            // the other release has a logback.xml too, which Logback would report at length
+            System.setProperty("logback.statusListenerClass", "ch.qos.logback.core.status.NopStatusListener");
             String[] row = args[1].split(" ");
             String benchmarks = own.split(File.pathSeparator)[0];
             System.out.println(measured(row, load(benchmarks + File.pathSeparator + args[0], row), load(own, row)));
