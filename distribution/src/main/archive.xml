@@ -28,6 +28,7 @@
         <include>benchmarks/README.md</include>
         <include>docs/**</include>
         <!-- the sources that the pages link to -->
+        <include>benchmarks/healing.sh</include>
         <include>protocols/src/main/java/dev/**</include>
         <include>protocols/src/test/java/**/Broken*.java</include>
         <include>specs/src/main/java/dev/earshot/specs/Consensus.java</include>
