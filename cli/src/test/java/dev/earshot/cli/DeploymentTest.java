@@ -85,6 +85,7 @@ class DeploymentTest {
         return ran.out().lines().filter(line -> line.startsWith("  decided")).toList();
     }
 
+    @Tag("slow")
     @Test
     void what_nodes_have_decided_survives_kill_9() throws Exception {
         int metrics =

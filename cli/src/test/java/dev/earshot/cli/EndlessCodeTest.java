@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class EndlessCodeTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void a_run_ends_at_its_limit_whatever_its_processes_do() {
         Ran ran = Ran.in(folder, "run", Endless.class.getName(), "--n", "1", "--limit", "100ms");

@@ -48,6 +48,7 @@ class ExplainCommandTest {
         assertThat(ran.exit()).isEqualTo(2);
     }
 
+    @Tag("slow")
     @Test
     void a_send_that_throws_in_a_random_state_does_not_end_the_comparison() {
         Ran ran = Ran.in(folder, "explain", "CentralLock", "--late");

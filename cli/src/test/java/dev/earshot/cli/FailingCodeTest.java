@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,6 +110,7 @@ class FailingCodeTest {
         return Ran.in(folder, args.toArray(String[]::new));
     }
 
+    @Tag("slow")
     @Test
     void code_that_does_not_return_ends_the_command_with_its_line() {
         System.setProperty("earshot.call.seconds", "1");
@@ -159,6 +161,7 @@ class FailingCodeTest {
         softly.assertAll();
     }
 
+    @Tag("slow")
     @Test
     void a_method_of_a_value_that_fails_is_no_internal_error() throws IOException {
         List<String> members = new ArrayList<>();

@@ -48,6 +48,7 @@ class InterruptionTest {
                 .isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void what_a_verification_has_decided_is_there_however_it_ends() throws Exception {
         Process process = builder("verify", "TwoPhaseCommit", "--no-cache", "--out", "kept")
@@ -97,6 +98,7 @@ class InterruptionTest {
         assertThat(folder.resolve("kept/runs.csv")).doesNotExist();
     }
 
+    @Tag("slow")
     @Test
     void samples_runs_and_simulated_runs_end_with_the_process_and_tell_what_was_found() throws Exception {
         String said = "interrupted; what is told is what was found by then";
@@ -130,6 +132,7 @@ class InterruptionTest {
                 .containsPattern("RESULT instances=100000000 decided=[0-9]+ undecided=[0-9]+ refuted=0 ");
     }
 
+    @Tag("slow")
     @Test
     void code_that_ends_the_process_gives_no_answer() throws Exception {
         String classes = Tutorial.compiled(

@@ -256,6 +256,7 @@ class SecondSolverTest {
         return new Share(proofs, confirmed);
     }
 
+    @Tag("slow")
     @Test
     void cvc5_confirms_proofs_of_a_protocol() throws IOException {
         Share share = askCvc5("TwoPhaseCommit", "--cases", "5");

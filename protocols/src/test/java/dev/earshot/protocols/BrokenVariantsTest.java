@@ -222,6 +222,7 @@ class BrokenVariantsTest {
         return runs;
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource("GossipCounter, in.min(, the copies converge")
     void verify_shows_the_run_where_it_needs_a_third_input_or_good_rounds(String algorithm, String wrong, String claim)

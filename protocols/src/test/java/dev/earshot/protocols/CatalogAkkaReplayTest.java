@@ -29,6 +29,7 @@ class CatalogAkkaReplayTest {
         return Catalog.names();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("names")
     void a_random_run_among_three_has_the_states_of_lock_step(String name) throws InterruptedException {

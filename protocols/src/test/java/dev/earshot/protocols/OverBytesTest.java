@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ class OverBytesTest {
         return Catalog.names();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("names")
     void its_runs_conform_where_all_messages_go_as_bytes(String name) {

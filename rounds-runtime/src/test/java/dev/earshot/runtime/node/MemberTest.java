@@ -417,6 +417,7 @@ class MemberTest {
         }
     }
 
+    @Tag("slow")
     @Test
     void on_a_cluster_the_certificate_of_p2_does_not_speak_for_p1_and_the_rest_decide() throws Exception {
         file("tls {}");

@@ -31,6 +31,7 @@ class RandomProtocolsTest {
         assertAgreement(Subject::typed, 0, 8);
     }
 
+    @Tag("slow")
     @Test
     void the_engines_agree_on_protocols_whose_claims_mirror_their_code() throws Exception {
         assertAgreement(Subject::logical, 6, 3);

@@ -68,6 +68,7 @@ class HealingTest {
         cut.forEach(SilentProxy::restore);
     }
 
+    @Tag("slow")
     @Test
     void members_hear_each_other_after_a_partition_in_which_tls_handshakes_hung() throws IOException {
         prepare(true);

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.Security;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class NamesTest {
     @TempDir
     Path folder;
 
+    @Tag("slow")
     @Test
     void a_name_that_resolves_late_is_waited_for_and_followed_when_it_moves() throws Exception {
         inOwnJvm("moving");
