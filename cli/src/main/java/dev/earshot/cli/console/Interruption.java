@@ -26,9 +26,9 @@ public final class Interruption {
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final Thread hook = new Thread(this::end, "earshot-interruption");
 
-    private Interruption(Runnable cancel) {
+    private Interruption(Runnable cancel) throws InterruptedException {
         this.cancel = cancel;
-        Runtime.getRuntime().addShutdownHook(hook);
+        register(hook);
     }
 
     /**
@@ -80,6 +80,15 @@ public final class Interruption {
         return isEnding(hook);
     }
 
+    /** If the process is ending already, this does not return, since no work is to begin. */
+    private static void register(Thread hook) throws InterruptedException {
+        try {
+            Runtime.getRuntime().addShutdownHook(hook);
+        } catch (IllegalStateException ending) {
+            new CountDownLatch(1).await();
+        }
+    }
+
     /** Takes the hook away, unless the process is ending. */
     private static boolean isEnding(Thread hook) {
         try {
@@ -103,7 +112,7 @@ public final class Interruption {
                     Runtime.getRuntime().halt(0);
                 },
                 "earshot-leaving");
-        Runtime.getRuntime().addShutdownHook(hook);
+        register(hook);
         try {
             stopped.toCompletableFuture().get();
         } catch (ExecutionException e) {
