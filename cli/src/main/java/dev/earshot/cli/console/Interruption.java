@@ -42,15 +42,13 @@ public final class Interruption {
         try {
             return work.get();
         } finally {
-            if (interruption.stop()) {
-                new CountDownLatch(1).await();
-            }
+            interruption.stop();
         }
     }
 
     /**
      * Does the work and prints its result. If the process is told to end meanwhile, the work stops soon and the partial
-     * result is printed.
+     * result is printed. Then this does not return, since the caller's exit code could overtake that of the signal.
      *
      * @param cancel makes the work stop soon, with what it has
      */
@@ -74,10 +72,12 @@ public final class Interruption {
         }
     }
 
-    /** Marks the work as stopped and no longer interruptible; returns whether the process is ending. */
-    private boolean stop() {
+    /** Marks the work as stopped and no longer interruptible. If the process is ending, this does not return. */
+    private void stop() throws InterruptedException {
         stopped.countDown();
-        return isEnding(hook);
+        if (isEnding(hook)) {
+            new CountDownLatch(1).await();
+        }
     }
 
     /** If the process is ending already, this does not return, since no work is to begin. */
