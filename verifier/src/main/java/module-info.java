@@ -21,6 +21,7 @@ open module dev.earshot.verifier {
     exports dev.earshot.verifier.bytecode;
     exports dev.earshot.verifier.bytecode.classes;
     exports dev.earshot.verifier.counterexample;
+    exports dev.earshot.verifier.diagnosis;
     exports dev.earshot.verifier.explore;
     exports dev.earshot.verifier.explore.answer;
     exports dev.earshot.verifier.explore.question;

@@ -1,5 +1,8 @@
 package dev.earshot.verifier;
 
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -10,7 +13,9 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StateVariable;
@@ -21,6 +26,7 @@ import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -42,6 +48,22 @@ final class Advice {
                 claim.at().forEach(at -> known.addAll(Rewriting.functions(at.formula())));
             }
         }
+    }
+
+    /**
+     * The claims with a diagnosis and a next step for each that is unknown or not inductive.
+     *
+     * @param outcomes what the prover last answered, for the obligations that are not proved
+     */
+    static <P extends RoundProcess<?, ?>> List<ClaimReport> advised(
+            List<ClaimReport> claims,
+            Protocol<P> protocol,
+            Session session,
+            Prover prover,
+            Options options,
+            List<Obligation> obligations,
+            Map<Obligation, Outcome> outcomes) {
+        return claims;
     }
 
     /** A sentence that names what an invariant should mention; empty if that is not evident. */

@@ -115,6 +115,7 @@ class ArchitectureTest {
                     "dev.earshot.verifier.report",
                     "dev.earshot.verifier.store",
                     "dev.earshot.verifier.scope",
+                    "dev.earshot.verifier.diagnosis",
                     "dev.earshot.verifier",
                     "dev.earshot.specs..",
                     "com.fasterxml.jackson..",
