@@ -23,6 +23,8 @@ import dev.earshot.cli.verify.ShowCommand;
 import dev.earshot.cli.verify.SweepCommand;
 import dev.earshot.cli.verify.VerifyCommand;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +36,17 @@ import picocli.CommandLine.Option;
                 "Distributed algorithms in the Heard-Of model: list, show, verify, explore, run, simulate, sample,"
                         + " experiment with and replay them.",
         versionProvider = Version.class,
-        subcommands = {
+        footerHeading = "%nExit codes:%n",
+        footer = {
+            "  0  everything asked holds, at the strength asked",
+            "  1  a claim is refuted by an executed run",
+            "  2  undecided, or the budget is used up",
+            "  3  the input is bad: an option, a name, a file, a protocol",
+            "  4  internal error"
+        })
+final class Commands {
+    /** In the order in which the help lists them. */
+    private static final List<Class<?>> ALL = List.of(
             ListCommand.class,
             ShowCommand.class,
             VerifyCommand.class,
@@ -56,17 +68,8 @@ import picocli.CommandLine.Option;
             CertificatesCommand.class,
             WorkerCommand.class,
             NewCommand.class,
-            CompletionCommand.class
-        },
-        footerHeading = "%nExit codes:%n",
-        footer = {
-            "  0  everything asked holds, at the strength asked",
-            "  1  a claim is refuted by an executed run",
-            "  2  undecided, or the budget is used up",
-            "  3  the input is bad: an option, a name, a file, a protocol",
-            "  4  internal error"
-        })
-final class Commands {
+            CompletionCommand.class);
+
     @Mixin
     Help help;
 
@@ -78,14 +81,33 @@ final class Commands {
 
     /** The command line, not yet parsed. */
     static CommandLine line() {
+        return line(ALL);
+    }
+
+    /** The command line for these arguments. Building a command is slow, so it has only the one that they start with. */
+    static CommandLine lineFor(String... args) {
+        return ALL.stream()
+                // these two use the other commands
+                .filter(type -> type != CompletionCommand.class && type != MergeCommand.class)
+                .filter(type -> args.length > 0
+                        && args[0].equals(
+                                type.getAnnotation(CommandLine.Command.class).name()))
+                .findFirst()
+                .map(type -> line(List.of(type)))
+                .orElseGet(Commands::line);
+    }
+
+    private static CommandLine line(List<Class<?>> commands) {
         CommandLine line = new CommandLine(new Commands());
+        commands.forEach(line::addSubcommand);
         line.setUsageHelpWidth(100);
         line.setUsageHelpLongOptionsMaxWidth(30);
         line.setInterpolateVariables(false);
         line.setExpandAtFiles(false);
-        List.of("run", "simulate")
-                .forEach(name ->
-                        SettingOptions.add(line.getSubcommands().get(name).getCommandSpec()));
+        Stream.of("run", "simulate")
+                .map(line.getSubcommands()::get)
+                .filter(Objects::nonNull)
+                .forEach(command -> SettingOptions.add(command.getCommandSpec()));
         style(line);
         return line;
     }

@@ -24,7 +24,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Runs a command: parses, answers, prints, and turns whatever happens into an exit code. */
 public final class Shell {
     /** These run until they are stopped, and no watchdog ends them. */
-    private static final Set<String> SERVICES = Set.of("node", "worker", "watch");
+    private static final Set<String> SERVICES = Set.of("node", "worker", "watch", "ui");
 
     private Shell() {}
 
@@ -48,7 +48,7 @@ public final class Shell {
     }
 
     private static int answered(Console console, String... args) {
-        CommandLine line = Commands.line();
+        CommandLine line = Commands.lineFor(args);
         try {
             return dispatch(console, line, line.parseArgs(args)).code();
         } catch (ParameterException e) {
