@@ -27,6 +27,13 @@ final class Classes {
     /** The superclasses that call no method which can be overridden, but equals. */
     private static final Set<Class<?>> CALLING_NOTHING = Set.of(Object.class, Record.class, Enum.class);
 
+    private static final ClassValue<Optional<ClassCode>> READ = new ClassValue<>() {
+        @Override
+        protected Optional<ClassCode> computeValue(Class<?> type) {
+            return Optional.ofNullable(read(type));
+        }
+    };
+
     private final ClassLoader loader;
     private final Map<Class<?>, ClassCode> codes = new LinkedHashMap<>();
     private final Map<String, Class<?>> loaded = new HashMap<>();
@@ -65,7 +72,7 @@ final class Classes {
     ClassCode add(Class<?> type) {
         ClassCode known = codes.get(type);
         if (known == null) {
-            known = read(type);
+            known = READ.get(type).orElse(null);
             if (known != null) {
                 codes.put(type, known);
             }

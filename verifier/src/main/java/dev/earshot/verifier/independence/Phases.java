@@ -2,7 +2,6 @@ package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +62,7 @@ public record Phases(Kind kind, List<Integer> fields, Numbering coordinators) {
             // an altered phase number is not a clock value
             return NOT_SEEN;
         }
-        Optional<TransitionSystem> read = Reader.create().read(protocol).read();
+        Optional<TransitionSystem> read = Readings.of(protocol);
         Reach output = CodeFacts.ofOutput(protocol);
         Numbering ofOutput = output.uses().contains(Known.Use.COORDINATOR) ? Numbering.CONSTANT : Numbering.UNUSED;
         return read.map(system -> new PhaseUse(system, claims, ofOutput).phases())

@@ -1,0 +1,35 @@
+package dev.earshot.verifier.independence;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.lang.ref.SoftReference;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.NullMarked;
+
+/** What was read of the protocols in use, so that the searches of one verification do not each read the code again. */
+@NullMarked
+public final class Readings {
+    /** By the identity of the protocol. */
+    private static final Map<Protocol<?>, SoftReference<Optional<TransitionSystem>>> READ =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
+    private Readings() {}
+
+    /** Takes over the system that the caller has read of the protocol, with all its claims; empty if it was refused. */
+    public static void offer(Protocol<?> protocol, Optional<TransitionSystem> read) {
+        READ.put(protocol, new SoftReference<>(read));
+    }
+
+    /** The system as the code says it; empty if the code is refused. */
+    static Optional<TransitionSystem> of(Protocol<?> protocol) {
+        return Optional.ofNullable(READ.get(protocol)).map(SoftReference::get).orElseGet(() -> {
+            Optional<TransitionSystem> read = Reader.create().read(protocol).read();
+            offer(protocol, read);
+            return read;
+        });
+    }
+}
