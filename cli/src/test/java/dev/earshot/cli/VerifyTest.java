@@ -183,6 +183,7 @@ class VerifyTest {
 
             note: no claim speaks of what is put out; those of Consensus do, and claims may ask for p.output()
 
+            FAILED  Hasty has no claims
             RESULT proved=0 refuted=0 unknown=0 given=0 not_inductive=0 vacuous=0 reached=0 refused=0 claims=0 protocols=1 obligations=0 cached=0 effort=0
             """);
         assertThat(ran.exit()).isEqualTo(3);

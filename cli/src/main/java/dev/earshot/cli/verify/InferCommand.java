@@ -96,7 +96,7 @@ public final class InferCommand extends Question {
         text.append('\n');
         found.statements().forEach(statement -> text.append(statement).append('\n'));
         text.append(found.statements().isEmpty() ? "" : "\n")
-                .append(reports.text().replaceAll("(?m)^  PROVED .*\n", ""))
+                .append(reports.summary())
                 .append('\n')
                 .append(advice(exit, found));
         Map<String, Object> data = new LinkedHashMap<>(Protocols.named(protocol));

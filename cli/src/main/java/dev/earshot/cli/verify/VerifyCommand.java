@@ -89,6 +89,11 @@ public final class VerifyCommand implements Command {
     boolean quick;
 
     @Option(
+            names = "--obligations",
+            description = "List every proof obligation with its effort, and show every counterexample in full.")
+    boolean obligations;
+
+    @Option(
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "text",
@@ -248,7 +253,8 @@ public final class VerifyCommand implements Command {
             report.secondOpinion().ifPresent(opinion -> keep(console, protocol, opinion));
             reports.add(report);
             if (isReadByPeople()) {
-                console.out().print(runs.named(Reports.of(List.of(report))).text() + "\n");
+                Reports one = runs.named(Reports.of(List.of(report)));
+                console.out().print((obligations ? one.text() : one.summary()) + "\n");
                 console.out().flush();
             }
         }
@@ -375,7 +381,9 @@ public final class VerifyCommand implements Command {
             }
         }
         if (isReadByPeople()) {
-            console.out().print((annotations ? reports.annotations() : "") + reports.result() + "\n");
+            console.out()
+                    .print((annotations ? reports.annotations() : "") + (quick ? "" : reports.failures())
+                            + reports.result() + "\n");
         } else {
             console.out().print(reports.render(format));
             console.err().print(annotations ? reports.annotations() : "");

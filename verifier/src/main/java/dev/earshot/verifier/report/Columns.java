@@ -2,8 +2,10 @@ package dev.earshot.verifier.report;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Rows of text in aligned columns. */
 final class Columns {
@@ -11,10 +13,17 @@ final class Columns {
 
     private final List<List<String>> rows = new ArrayList<>();
     private final List<Integer> numeric;
+    private final Map<Integer, Integer> limits = new HashMap<>();
 
     /** The columns with these indices are aligned to the right. */
     Columns(Integer... numeric) {
         this.numeric = List.of(numeric);
+    }
+
+    /** Cells that are wider than this do not widen the column: they push the rest of their own row aside. */
+    Columns limiting(int column, int width) {
+        limits.put(column, width);
+        return this;
     }
 
     void row(String... cells) {
@@ -27,7 +36,8 @@ final class Columns {
         int[] widths = new int[columns];
         rows.forEach(row -> {
             for (int i = 0; i < row.size(); i++) {
-                widths[i] = Math.max(widths[i], width(row.get(i)));
+                int width = width(row.get(i));
+                widths[i] = Math.max(widths[i], width > limits.getOrDefault(i, width) ? 1 : width);
             }
         });
         List<String> lines = new ArrayList<>();
@@ -35,7 +45,7 @@ final class Columns {
             StringBuilder line = new StringBuilder();
             for (int i = 0; i < row.size(); i++) {
                 String cell = row.get(i);
-                String space = " ".repeat(widths[i] - width(cell));
+                String space = " ".repeat(Math.max(0, widths[i] - width(cell)));
                 boolean shown = widths[i] > 0;
                 line.append(numeric.contains(i) ? space + cell : cell + space).append(shown ? GAP : "");
             }

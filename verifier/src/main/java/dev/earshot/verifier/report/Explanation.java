@@ -11,13 +11,22 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Why something does not hold, as text: the executed run as a table, or what is missing for a proof. */
 final class Explanation {
+    /** How many open obligations, and how many claims of a group, are named. */
+    private static final int NAMED = 3;
+
+    /** The kinds of claim that mostly serve the proofs of others. */
+    private static final Set<String> AUXILIARY = Set.of("invariant", "definedness");
+
     private Explanation() {}
 
     /** A verdict that is not good, of a claim or of one of its obligations. */
@@ -51,13 +60,7 @@ final class Explanation {
             return findings;
         }
         String name = report.protocol() + "." + claim.name();
-        findings.add(new Finding(
-                name,
-                claim.name(),
-                claim.where(),
-                claim.verdict(),
-                replays.command(claim.verdict()),
-                dependents(report, claim)));
+        findings.add(own(report, claim, replays));
         if (claim.verdict() instanceof Verdict.Refuted) {
             return findings;
         }
@@ -80,6 +83,82 @@ final class Explanation {
         return findings(report, claim, replays).stream().map(Explanation::of).collect(Collectors.joining("\n"));
     }
 
+    /**
+     * The claim's own finding, and the names of the obligations that are open.
+     *
+     * @param alike how many other claims fail for the same reason
+     */
+    static String brief(Report report, ClaimReport claim, long alike, Replays replays) {
+        List<String> remarks = new ArrayList<>();
+        if (alike > 0) {
+            remarks.add("the same goes for " + Columns.count(alike, "more claim"));
+        } else if (!(claim.verdict() instanceof Verdict.Refuted || claim.verdict() instanceof Verdict.Given)) {
+            List<ObligationReport> open = open(claim);
+            open.stream().limit(NAMED).forEach(each -> remarks.add("open: " + each.name() + "   " + each.where()));
+            if (open.size() > NAMED) {
+                remarks.add("open: " + Columns.count(open.size() - NAMED, "more obligation"));
+            }
+        }
+        return of(own(report, claim, replays), remarks);
+    }
+
+    /** The obligations that are not met; first that whose verdict the claim has. */
+    static List<ObligationReport> open(ClaimReport claim) {
+        return claim.obligations().stream()
+                .filter(each -> !each.verdict().isGood())
+                .sorted(Comparator.comparing(each -> !each.verdict().equals(claim.verdict())))
+                .toList();
+    }
+
+    /** The claim's own finding in one line: its place, and the size and file of its run or the reason. */
+    static String line(Report report, ClaimReport claim, Replays replays) {
+        Finding finding = own(report, claim, replays);
+        Verdict verdict = claim.verdict();
+        List<String> cells =
+                new ArrayList<>(List.of(title(finding), finding.where().toString()));
+        VerdictKind.trace(verdict).map(Explanation::size).ifPresent(cells::add);
+        if (verdict instanceof Verdict.Unknown unknown) {
+            cells.add(unknown.why().lines().findFirst().orElse(""));
+        } else if (verdict instanceof Verdict.Vacuous vacuous) {
+            cells.add(vacuous.why());
+        } else if (verdict instanceof Verdict.Given given) {
+            cells.add(resting(given));
+        }
+        finding.replay().ifPresent(command -> cells.add("replay:  " + command));
+        return String.join("   ", cells);
+    }
+
+    /** The claims of a group, as in {@code 9 claims: "a", "b", "c" and 6 more}; properties first. */
+    static String names(List<Causes.Consequence> group) {
+        String named = group.stream()
+                .map(Causes.Consequence::claim)
+                .sorted(Comparator.comparing(claim -> AUXILIARY.contains(claim.kind())))
+                .limit(NAMED)
+                .map(claim -> "\"" + claim.name() + "\"")
+                .collect(Collectors.joining(", "));
+        return Columns.count(group.size(), "claim") + ": " + named
+                + (group.size() > NAMED ? " and " + (group.size() - NAMED) + " more" : "");
+    }
+
+    /** A group of consequences in one line. */
+    static String line(List<Causes.Consequence> group) {
+        Verdict verdict = group.get(0).claim().verdict();
+        String like = verdict instanceof Verdict.Given
+                ? ""
+                : ", like \"" + group.get(0).cause().name() + "\"";
+        return verdict.strength() + like + "   " + names(group);
+    }
+
+    private static Finding own(Report report, ClaimReport claim, Replays replays) {
+        return new Finding(
+                report.protocol() + "." + claim.name(),
+                claim.name(),
+                Causes.where(claim),
+                claim.verdict(),
+                replays.command(claim.verdict()),
+                dependents(report, claim));
+    }
+
     /** Why one obligation of the claim is not met, and nothing of the others; empty if it is met. */
     static String of(Report report, ClaimReport claim, ObligationReport obligation, Replays replays) {
         return obligation.verdict().isGood()
@@ -95,10 +174,17 @@ final class Explanation {
 
     /** One finding as a block of lines. */
     static String of(Finding finding) {
+        return of(finding, List.of());
+    }
+
+    private static String title(Finding finding) {
+        return VerdictKind.of(finding.verdict()).title().toUpperCase(Locale.ROOT) + "  " + finding.name();
+    }
+
+    private static String of(Finding finding, List<String> remarks) {
         Verdict verdict = finding.verdict();
         VerdictKind outcome = VerdictKind.of(verdict);
-        String title = outcome.title().toUpperCase(java.util.Locale.ROOT) + "  " + finding.name();
-        StringBuilder text = new StringBuilder(title);
+        StringBuilder text = new StringBuilder(title(finding));
         if (verdict instanceof Verdict.Unknown unknown) {
             unknown(text, finding, unknown);
         } else if (verdict instanceof Verdict.Given given) {
@@ -110,6 +196,10 @@ final class Explanation {
         } else {
             VerdictKind.trace(verdict).ifPresent(trace -> run(text, finding, outcome, trace));
         }
+        remarks.forEach(remark -> indent(text, remark));
+        verdict.diagnosis().ifPresent(diagnosis -> diagnosis.lines().forEach(line -> indent(text, line)));
+        hint(verdict).ifPresent(hint -> indent(text, "next: " + hint));
+        verdict.diagnosis().ifPresent(diagnosis -> diagnosis.paste().forEach(code -> indent(text, code.indent(2))));
         if (finding.dependents() > 0) {
             indent(
                     text,
@@ -128,7 +218,6 @@ final class Explanation {
             indent(text, "what could not be proved:");
             indent(text, unknown.leaf().strip().indent(2).stripTrailing());
         }
-        hint(unknown).ifPresent(hint -> indent(text, "hint: " + hint));
     }
 
     /** What is known for small n, as a sentence, if anything is. */
@@ -152,7 +241,6 @@ final class Explanation {
                                 .filter(place -> !place.isEmpty())
                                 .orElse(finding.where().toString()));
         VerdictKind.parts(finding.verdict()).forEach(part -> indent(text, part(part) + "   " + part.where()));
-        hint(finding.verdict()).ifPresent(hint -> indent(text, "hint: " + hint));
         choices(trace.schedule()).forEach(line -> indent(text, line));
         text.append(trace.table());
     }

@@ -18,8 +18,10 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.diagnosis.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Everything that is known, as {@code report.schema.json} describes it. */
@@ -177,9 +179,28 @@ final class JsonReport {
         }
         VerdictKind.trace(verdict).ifPresent(trace -> node.set("trace", trace(trace)));
         Explanation.hint(verdict).ifPresent(hint -> node.put("hint", hint));
+        verdict.diagnosis().ifPresent(diagnosis -> node.set("diagnosis", diagnosis(diagnosis)));
         if (verdict instanceof Verdict.Refuted || verdict instanceof Verdict.NotInductive) {
             node.set("falseParts", JsonTrees.array(VerdictKind.parts(verdict), part -> falsePart(part, sources)));
         }
+        return node;
+    }
+
+    private static ObjectNode diagnosis(Diagnosis diagnosis) {
+        ObjectNode node =
+                JsonTrees.object().put("cause", diagnosis.cause().id()).put("evidence", diagnosis.evidence());
+        diagnosis
+                .example()
+                .ifPresent(example -> node.putObject("example")
+                        .put("source", example.source().name().toLowerCase(Locale.ROOT))
+                        .put("caption", example.caption())
+                        .set("processes", JsonTrees.array(example.processes(), fields -> {
+                            ObjectNode process = JsonTrees.object();
+                            fields.forEach(process::put);
+                            return process;
+                        })));
+        node.set("details", JsonTrees.array(diagnosis.details(), NODES::textNode));
+        node.set("paste", JsonTrees.array(diagnosis.paste(), NODES::textNode));
         return node;
     }
 

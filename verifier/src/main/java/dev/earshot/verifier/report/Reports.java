@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,12 @@ import java.util.Map;
 public final class Reports {
     /** The version of the JSON format: it changes when a field changes its meaning or is removed. */
     public static final String JSON_FORMAT = "earshot-report/1";
+
+    /** What each line of {@link #failures} begins with. */
+    public static final String FAILED = "FAILED  ";
+
+    /** The exit codes, the worst first. */
+    private static final List<Integer> CODES = List.of(4, 1, 3, 2, 0);
 
     private final List<Report> reports;
     private final Sources sources;
@@ -68,6 +75,13 @@ public final class Reports {
         return reports;
     }
 
+    /** The reports by their exit codes, and otherwise in their order. */
+    List<Report> worstFirst() {
+        return reports.stream()
+                .sorted(Comparator.comparingInt(report -> CODES.indexOf(report.exitCode())))
+                .toList();
+    }
+
     Sources sources() {
         return sources;
     }
@@ -76,7 +90,20 @@ public final class Reports {
         return replays;
     }
 
-    /** What a person reads, without the {@link #result} line; ends in a newline. */
+    /**
+     * What a person reads first: the cause of a failure, then a line for each claim. Claims that fail only because of
+     * another share a line. It ends in a newline.
+     */
+    public String summary() {
+        return TextReport.summary(this);
+    }
+
+    /** A line for each protocol that fails, with the cause and its place; the worst first. Empty if all holds. */
+    public String failures() {
+        return TextReport.failures(this);
+    }
+
+    /** Every claim, obligation and counterexample as text, without the {@link #result} line; ends in a newline. */
     public String text() {
         return TextReport.render(this);
     }
@@ -131,13 +158,7 @@ public final class Reports {
 
     /** The exit code of them all: the first of 4, 1, 3, 2 that one of them has, else 0. See {@link Report#exitCode}. */
     public int exitCode() {
-        List<Integer> codes = reports.stream().map(Report::exitCode).toList();
-        for (int code : new int[] {4, 1, 3, 2}) {
-            if (codes.contains(code)) {
-                return code;
-            }
-        }
-        return 0;
+        return worstFirst().get(0).exitCode();
     }
 
     /**

@@ -6,10 +6,13 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.scope.Premise;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What a person reads at a terminal. */
@@ -17,7 +20,104 @@ final class TextReport {
     /** How many digits of a hash people compare. */
     private static final int SHOWN = 12;
 
+    /** A longer name of a claim does not widen its column in a summary. */
+    private static final int NAME_WIDTH = 52;
+
     private TextReport() {}
+
+    /** The causes of a failure, then a line for each claim. */
+    static String summary(Reports reports) {
+        return reports.all().stream()
+                .map(report -> summary(report, reports.replays()))
+                .collect(Collectors.joining("\n"));
+    }
+
+    private static String summary(Report report, Replays replays) {
+        Causes causes = Causes.of(report);
+        StringBuilder text = opening(report);
+        if (!causes.causes().isEmpty()) {
+            text.append(causes.text(replays)).append('\n');
+        }
+        verdicts(causes).forEach(line -> text.append(line).append('\n'));
+        List<String> notes = new ArrayList<>(report.notes());
+        if (causes.explained().size() < causes.causes().size()
+                || causes.causes().stream()
+                        .anyMatch(cause -> Explanation.findings(report, cause, Replays.none())
+                                        .size()
+                                > 1)) {
+            notes.add("earshot verify --obligations lists every obligation, and explains each that fails");
+        }
+        return closing(text, report, notes);
+    }
+
+    /**
+     * A line for each claim, and one for each group of consequences. A premise that no specification states is a long
+     * clause and the same for many claims, so it is a footnote.
+     */
+    private static List<String> verdicts(Causes causes) {
+        List<String> footnotes = new ArrayList<>();
+        Columns columns = new Columns().limiting(2, NAME_WIDTH);
+        for (ClaimReport claim : causes.claims()) {
+            if (causes.consequence(claim).isPresent()) {
+                continue;
+            }
+            List<String> premises = new ArrayList<>();
+            premises.add(claim.scope().ofRun().conditions());
+            for (Premise premise : claim.scope().implicit().premises()) {
+                if (!footnotes.contains(premise.text())) {
+                    footnotes.add(premise.text());
+                }
+                premises.add("[" + (footnotes.indexOf(premise.text()) + 1) + "]");
+            }
+            premises.remove("");
+            columns.row(
+                    claim.verdict().strength(),
+                    claim.kind(),
+                    claim.name(),
+                    claim.where().toString(),
+                    premises.isEmpty() ? "" : "if " + String.join("; ", premises));
+        }
+        List<String> lines = new ArrayList<>(columns.lines());
+        causes.groups().forEach(group -> lines.add(Explanation.line(group)));
+        for (int i = 0; i < footnotes.size(); i++) {
+            lines.add("[" + (i + 1) + "] " + footnotes.get(i));
+        }
+        return lines;
+    }
+
+    /** A line for each protocol that fails, the worst first. */
+    static String failures(Reports reports) {
+        return reports.worstFirst().stream()
+                .filter(report -> report.exitCode() != 0)
+                .map(report -> Reports.FAILED + failure(report).replaceAll("\\R", " ") + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static String failure(Report report) {
+        Optional<SecondOpinion.Opinion> contradicted = report.secondOpinion().stream()
+                .flatMap(opinion -> opinion.opinions().stream())
+                .filter(each -> each.outcome() == SecondOpinion.Outcome.CONTRADICTED)
+                .findFirst();
+        if (contradicted.isPresent()) {
+            return report.protocol() + ": the second solver contradicts the proof of \""
+                    + contradicted.get().obligation() + "\"";
+        }
+        if (!report.refusals().isEmpty()) {
+            return report.protocol() + " cannot be read: "
+                    + refused(report.refusals().get(0)).lines().findFirst().orElse("");
+        }
+        if (report.claims().isEmpty()) {
+            return report.protocol() + " has no claims";
+        }
+        Causes causes = Causes.of(report);
+        ClaimReport cause = causes.causes().get(0);
+        int others = causes.causes().size() + causes.consequences().size() - 1;
+        return report.protocol() + "." + cause.name() + " (" + Causes.where(cause) + ") is "
+                + cause.verdict().strength()
+                + (others == 0
+                        ? ""
+                        : "; " + Columns.count(others, "more claim") + (others == 1 ? " is" : " are") + " not proved");
+    }
 
     static String render(Reports reports) {
         return reports.all().stream()
@@ -25,23 +125,32 @@ final class TextReport {
                 .collect(Collectors.joining("\n"));
     }
 
-    private static String protocol(Report report, Replays replays) {
+    private static StringBuilder opening(Report report) {
         StringBuilder text = new StringBuilder(title(report)).append("\n\n");
         if (!report.refusals().isEmpty()) {
             report.refusals().forEach(refusal -> text.append(refused(refusal)).append('\n'));
         } else if (report.claims().isEmpty()) {
             text.append(nothingClaimed(report)).append('\n');
         }
+        return text;
+    }
+
+    private static String protocol(Report report, Replays replays) {
+        StringBuilder text = opening(report);
         claims(report).forEach(line -> text.append(line).append('\n'));
-        for (ClaimReport claim : report.claims()) {
+        for (ClaimReport claim : Causes.of(report).claims()) {
             String explanation = Explanation.of(report, claim, replays);
             if (!explanation.isEmpty() && !(claim.verdict() instanceof Verdict.Given)) {
                 text.append('\n').append(explanation);
             }
         }
-        if (!report.notes().isEmpty()) {
+        return closing(text, report, report.notes());
+    }
+
+    private static String closing(StringBuilder text, Report report, List<String> notes) {
+        if (!notes.isEmpty()) {
             text.append('\n');
-            report.notes().forEach(note -> text.append("note: ").append(note).append('\n'));
+            notes.forEach(note -> text.append("note: ").append(note).append('\n'));
         }
         report.secondOpinion().ifPresent(opinion -> text.append('\n').append(secondOpinion(opinion)));
         return text.toString();
@@ -133,7 +242,7 @@ final class TextReport {
         }
         Iterator<String> claimLines = claims.lines().iterator();
         Iterator<String> obligationLines = obligations.lines().iterator();
-        List<String> lines = new java.util.ArrayList<>();
+        List<String> lines = new ArrayList<>();
         for (ClaimReport claim : report.claims()) {
             lines.add(claimLines.next());
             claim.obligations().forEach(obligation -> lines.add("  " + obligationLines.next()));

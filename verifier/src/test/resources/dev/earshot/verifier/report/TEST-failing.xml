@@ -14,10 +14,10 @@ NOT INDUCTIVE  HalfRule.a decision has two thirds behind it   n=3, 1 round, exec
   the first state satisfies the invariants; it may be unreachable
   false of p1 (x=1 decided=true decision=1)   ToyOneThirdRule.java:75
   false part, for p=p1: decided(p) =&gt; x(p) = decision(p)   ToyOneThirdRule.java:91
-  hint: an invariant is missing
   round |  p0               |  p1                                   |  p2
   state |  x=1              |  x=1                                  |  x=0
     5   |  heard {0,2}  x=0 |  heard {0,1}  decided=true decision=1 |  heard {}
+  next: an invariant is missing
 </error>
       <system-out>NOT INDUCTIVE n=3   invariant   ToyOneThirdRule.java:76
 PROVED for all n with: 0 &lt;= f &lt; n   holds initially   ToyOneThirdRule.java:76         812 rlimit     9 ms
