@@ -1,0 +1,168 @@
+#!/usr/bin/env bash
+# An author's loop as whole processes, in alternating pairs with another release. Linux only.
+# Called by benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; EARSHOT names the launcher to measure, ./earshot by default.
+set -euo pipefail
+export LC_ALL=C
+rows='LastVoting OneThirdRule property invariant watch-property watch-invariant catalogue simulate explore'
+[ $# -ge 1 ] || { echo "usage: benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; the rows are $rows" >&2; exit 3; }
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+this=${EARSHOT:-$root/earshot}
+other=$1
+pairs=${2:-10}
+[ $# -le 2 ] || rows=${*:3}
+work=$(mktemp -d)
+watcher=
+trap '[ -z "$watcher" ] || kill "$watcher"; rm -rf "$work"' EXIT
+"$this" list >/dev/null
+"$other" list >/dev/null
+export XDG_CACHE_HOME=$work/cache
+TIMEFORMAT='%R %U %S'
+
+since() {
+  awk -v from="$1" -v to="$EPOCHREALTIME" 'BEGIN { print to - from }'
+}
+
+# Runs a command that must succeed. Sets wall, cpu, peak (MiB) and first, the seconds until the provisional answer.
+timed() {
+  local start=$EPOCHREALTIME user system
+  rm -f "$work/first"
+  echo 0 >"$work/peak"
+  { time sampled "$@" 2>&1 >"$work/out" | provisional "$start"; } 2>"$work/time" \
+    || { echo "failed: $*" >&2; tail -n 5 "$work/out" >&2; exit 1; }
+  read -r wall user system <"$work/time"
+  cpu=$(awk -v user="$user" -v sys="$system" 'BEGIN { print user + sys }')
+  peak=$(($(<"$work/peak") / 1024))
+  first=$(cat "$work/first" 2>/dev/null || echo "$wall")
+}
+
+# The launcher becomes the JVM, so the largest resident size of this one process is all that is needed.
+sampled() {
+  "$@" &
+  local pid=$!
+  while resident=$(awk '/^VmHWM:/ { print $2 }' "/proc/$pid/status") && [ -n "$resident" ]; do
+    echo "$resident" >"$work/peak"
+    sleep 1
+  done >/dev/null 2>&1 &
+  wait "$pid"
+}
+
+provisional() {
+  local line
+  while IFS= read -r line; do
+    [[ $line != 'so far '* || -e $work/first ]] || since "$1" >"$work/first"
+  done
+}
+
+# Notes one pair of a row: this release's figure and the other's.
+pair() {
+  printf '%s\t%s\t%s\n' "$1" "$2" "$3" >>"$work/pairs"
+}
+
+# Compiles a copy of LastVoting into classes/, with one more property or invariant, which differs with the number.
+edited() {
+  mkdir -p "$work/source" "$work/next" "$work/classes"
+  sed -e 's/^package .*/package edited;/' \
+    -e "s/^\( *\)spec.reachable(/\1spec.$1(\"edited\", g -> g.forAll(p -> p.ts <= g.phase() + 1 || p.ts < -$2));\n&/" \
+    "$root/protocols/src/main/java/dev/earshot/protocols/consensus/LastVoting.java" >"$work/source/LastVoting.java"
+  javac -g -cp "$root/specs/target/classes" -d "$work/next" "$work/source/LastVoting.java"
+  saved=$EPOCHREALTIME
+  cp -R "$work/next/." "$work/classes"
+}
+copy=(edited.LastVoting --classpath "$work/classes")
+
+# Reads what the watcher says up to a line that starts so.
+await() {
+  local line
+  while IFS= read -r -u 3 line; do
+    [[ $line != "$1"* ]] || return 0
+  done
+  echo "watch ended before it said '$1'" >&2
+  exit 1
+}
+
+# Runs a command with both releases, and keeps the other's figures as other_wall and so on.
+both() {
+  timed "$other" "$@"
+  other_wall=$wall other_cpu=$cpu other_peak=$peak other_first=$first
+  tail -n 1 "$work/out" >"$work/other"
+  timed "$this" "$@"
+}
+
+row() {
+  case $1 in
+    LastVoting)
+      both verify LastVoting --no-cache
+      pair 'LastVoting, cold: all obligations decided, wall s' "$first" "$other_first"
+      pair 'LastVoting, cold: the whole report, wall s' "$wall" "$other_wall"
+      pair 'LastVoting, cold: the whole report, CPU s' "$cpu" "$other_cpu"
+      ;;
+    OneThirdRule)
+      both verify OneThirdRule --no-cache
+      pair 'OneThirdRule, cold: the whole report, CPU s' "$cpu" "$other_cpu"
+      ;;
+    property | invariant)
+      [ "$2" -gt 1 ] || { edited "$1" 1 && timed "$this" verify "${copy[@]}"; }
+      edited "$1" $(($2 + 1))
+      timed "$other" verify "${copy[@]}" --no-cache
+      other_wall=$wall other_cpu=$cpu
+      timed "$this" verify "${copy[@]}"
+      pair "one $1 changed, a new process with the cache, wall s" "$wall" "$other_wall"
+      pair "one $1 changed, a new process with the cache, CPU s" "$cpu" "$other_cpu"
+      ;;
+    watch-property | watch-invariant)
+      local kind=${1#watch-}
+      if [ -z "$watcher" ]; then
+        edited "$kind" 1000
+        exec 3< <(exec "$this" watch "${copy[@]}" 2>&1)
+        watcher=$!
+        await waiting
+      fi
+      edited "$kind" $(($2 + 1000))
+      await 'so far '
+      answered=$(since "$saved")
+      await waiting
+      reported=$(since "$saved")
+      timed "$other" verify "${copy[@]}" --no-cache
+      pair "one $kind changed in \`watch\`: the first answer, wall s" "$answered" "$wall"
+      pair "one $kind changed in \`watch\`: the whole report, wall s" "$reported" "$wall"
+      ;;
+    catalogue)
+      both verify --all --no-cache
+      pair 'the catalogue, cold, CPU s' "$cpu" "$other_cpu"
+      pair 'the catalogue, cold, resident MiB' "$peak" "$other_peak"
+      ;;
+    simulate)
+      both simulate LastVoting --n 5 --loss 0.1 --runs 60000 --seed 1
+      tail -n 1 "$work/out" | cmp -s - "$work/other" || { echo 'the two releases simulate different runs' >&2; exit 1; }
+      pair '`simulate LastVoting --n 5 --loss 0.1 --runs 60000`, wall s' "$wall" "$other_wall"
+      ;;
+    explore)
+      both explore UniformVoting --n 9
+      pair '`explore UniformVoting --n 9`, CPU s' "$cpu" "$other_cpu"
+      ;;
+    *) echo "benchmarks/run loop: there is no row $1" >&2 && exit 3 ;;
+  esac
+}
+
+# The least, the median and the greatest of the numbers on stdin.
+spread() {
+  sort -g | awk '{ v[NR] = $1 } END { print v[1], (v[int((NR + 1) / 2)] + v[int(NR / 2) + 1]) / 2, v[NR] }'
+}
+
+echo '| what | pairs | this release | the other | ratio | least to greatest ratio |'
+echo '|---|--:|--:|--:|--:|--:|'
+for name in $rows; do
+  : >"$work/pairs"
+  for ((i = 1; i <= pairs; i++)); do
+    row "$name" "$i"
+  done
+  [ -z "$watcher" ] || kill "$watcher"
+  watcher=
+  cut -f 1 "$work/pairs" | awk '!seen[$0]++' | while IFS= read -r what; do
+    figures=$(grep -F "$what" "$work/pairs" | cut -f 2,3)
+    read -r _ ours _ < <(cut -f 1 <<<"$figures" | spread)
+    read -r _ theirs _ < <(cut -f 2 <<<"$figures" | spread)
+    read -r least ratio greatest < <(awk '{ print $1 / $2 }' <<<"$figures" | spread)
+    printf '| %s | %d | %.1f | %.1f | %.2f | %.2f to %.2f |\n' "$what" "$pairs" "$ours" "$theirs" "$ratio" "$least" "$greatest"
+  done
+done
