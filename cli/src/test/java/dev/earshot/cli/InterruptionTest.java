@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +38,46 @@ class InterruptionTest {
                 }))
                 .hasMessage("broken");
         assertThat(cancelled).isEmpty();
+    }
+
+    /** Is interrupted at its work, and then lets the process end only when the main thread can get no further. */
+    static final class Interrupted {
+        public static void main(String[] args) throws Exception {
+            Thread main = Thread.currentThread();
+            CountDownLatch cancelled = new CountDownLatch(1);
+            AtomicBoolean printed = new AtomicBoolean();
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                while (!printed.get() || main.getState() == Thread.State.RUNNABLE) {
+                    Thread.yield();
+                }
+            }));
+            Interruption.told(
+                    cancelled::countDown,
+                    () -> {
+                        System.out.print('>');
+                        System.out.flush();
+                        cancelled.await();
+                        return "partial";
+                    },
+                    result -> {
+                        System.out.println(result);
+                        printed.set(true);
+                    });
+            System.out.println("went on to an exit code of its own");
+        }
+    }
+
+    @Test
+    void a_command_does_not_go_on_after_its_partial_result() throws Exception {
+        ProcessBuilder builder = builder();
+        builder.command().set(builder.command().size() - 1, Interrupted.class.getName());
+        Process process = builder.start();
+        assertThat(process.getInputStream().read()).isEqualTo('>');
+
+        process.toHandle().destroy();
+
+        assertThat(process.waitFor()).isEqualTo(143);
+        assertThat(process.getInputStream()).hasContent("partial");
     }
 
     @Test
