@@ -18,7 +18,8 @@ open module dev.earshot.specs {
     exports dev.earshot.specs.sampling;
     exports dev.earshot.specs.slots;
     exports dev.earshot.specs.diagram to
-            dev.earshot.cli;
+            dev.earshot.cli,
+            dev.earshot.verifier;
     exports dev.earshot.specs.loading to
             dev.earshot.cli,
             dev.earshot.runtime,

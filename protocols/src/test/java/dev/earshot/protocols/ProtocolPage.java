@@ -5,7 +5,9 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
-import dev.earshot.specs.diagram.SpaceTimeDiagram;
+import dev.earshot.specs.diagram.Diagram;
+import dev.earshot.specs.diagram.RunView;
+import dev.earshot.specs.diagram.Window;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -69,8 +71,7 @@ final class ProtocolPage {
                 + claims()
                 + "## Verdicts\n\n"
                 + entry.unproved().map(this::explored).orElseGet(this::proved)
-                + "\n## Runs\n\nIn this run every process hears every process. A pale arrow means that the sender has no message for"
-                + " that receiver.\n\n"
+                + "\n## Runs\n\nIn this run every process hears every process.\n\n"
                 + picture("good", goodRun())
                 + (withoutAssumptions() + flaws()).strip() + "\n";
     }
@@ -299,10 +300,8 @@ final class ProtocolPage {
 
     private String picture(String kind, Trace run) {
         String name = entry.name() + "-" + kind + ".svg";
-        files.put(
-                name,
-                SpaceTimeDiagram.of(
-                        entry.load(run.schedule().n(), run.schedule().parameters()), run));
+        RunView view = RunView.of(run);
+        files.put(name, Diagram.file(view, Window.all(view)));
         return "!["
                 + run.table()
                         .replaceAll("\\s+", " ")

@@ -1,6 +1,8 @@
 package dev.earshot.cli.console;
 
-import dev.earshot.specs.diagram.SpaceTimeDiagram;
+import dev.earshot.specs.diagram.Diagram;
+import dev.earshot.specs.diagram.RunView;
+import dev.earshot.specs.diagram.Window;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Protocol;
@@ -95,7 +97,8 @@ public final class Recordings {
      * @throws InputException if the picture cannot be written
      */
     public static void draw(Console console, Path file, Protocol<?> protocol, Trace trace) {
-        write(console, file, SpaceTimeDiagram.of(protocol, trace));
+        RunView view = RunView.of(trace);
+        write(console, file, Diagram.file(view, Window.all(view)));
     }
 
     private static void write(Console console, Path file, String text) {

@@ -40,6 +40,12 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
         this.watched = watched;
     }
 
+    /** Watches one termination claim of the algorithm's specification. */
+    public static <P extends RoundProcess<?, ?>> GoodPhaseWatch<P> of(Protocol<P> protocol, GoodPhases<P> phases) {
+        List<String> names = phases.links().stream().map(phases::nameOf).toList();
+        return new GoodPhaseWatch<>(protocol, names::contains);
+    }
+
     /**
      * Looks at the current state of the run; to be called at its start and after each round.
      *
@@ -84,6 +90,8 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
                 }
                 Optional<Violation> violation = check(it.phases().nameOf(link), link, run);
                 if (violation.isPresent()) {
+                    // a run that goes on has no good phases under way
+                    underWay = new ArrayList<>();
                     return violation;
                 }
                 if (it.next() + 1 < it.links().size()) {

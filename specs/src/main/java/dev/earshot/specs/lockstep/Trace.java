@@ -5,6 +5,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.RandomAccess;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
 
@@ -44,7 +46,43 @@ public record Trace(
      * @throws dev.earshot.specs.ProtocolException if the code of a claim threw, or processes shared more than messages
      */
     public static <P extends RoundProcess<?, ?>> Trace execute(Protocol<P> protocol, Schedule schedule, String claim) {
-        return execute(protocol, schedule, claim::equals);
+        try {
+            return execute(protocol, schedule, claim::equals);
+        } catch (ProtocolException e) {
+            boolean asked =
+                    claim.equals(Violation.DEFINEDNESS) && schedule.start().isEmpty();
+            return (asked ? failingInit(protocol, schedule) : Optional.<Trace>empty()).orElseThrow(() -> e);
+        }
+    }
+
+    /** The run without rounds in which {@code init} throws, if it does; its state is what {@code init} left behind. */
+    static <P extends RoundProcess<?, ?>> Optional<Trace> failingInit(Protocol<P> protocol, Schedule schedule) {
+        RecordedCoins coins = RecordedCoins.replayed(schedule.coins(), 0);
+        List<List<Object>> state = new ArrayList<>();
+        Optional<Violation> thrown = Optional.empty();
+        for (int p = 0; p < schedule.n(); p++) {
+            var host = protocol.host(schedule.n(), Pid.of(p), schedule.coordination(), coins);
+            try {
+                host.init(schedule.inputs().get(p));
+            } catch (Throwable e) {
+                Thrown.refuseOfMachine(e);
+                Violation violation = new Violation(
+                        Violation.DEFINEDNESS,
+                        null,
+                        0,
+                        List.of(Pid.of(p)),
+                        protocol.name() + ".init of p" + p + " with input "
+                                + StateFields.show(schedule.inputs().get(p)) + " threw " + Thrown.text(e));
+                thrown = thrown.or(() -> Optional.of(violation));
+            }
+            state.add(
+                    Collections.unmodifiableList(Arrays.asList(protocol.fields().values(host.process()))));
+        }
+        return thrown.map(violation -> new Trace(
+                schedule.first(0).with(coins.made()),
+                protocol.fields().names(),
+                List.of(state),
+                Optional.of(violation)));
     }
 
     private static <P extends RoundProcess<?, ?>> Trace execute(
@@ -87,7 +125,33 @@ public record Trace(
                     + " n() only: say it with given or assume");
         }
         Schedule executed = schedule.first(done).with(coins.made());
-        return new Trace(executed, protocol.fields().names(), states, violation);
+        return new Trace(executed, protocol.fields().names(), new Executed(protocol, states), violation);
+    }
+
+    /** States that know their algorithm. It is no component, so traces of the same run are equal wherever it is loaded. */
+    private static final class Executed extends AbstractList<List<List<Object>>> implements RandomAccess {
+        private final Protocol<?> protocol;
+        private final List<List<List<Object>>> states;
+
+        Executed(Protocol<?> protocol, List<List<List<Object>>> states) {
+            this.protocol = protocol;
+            this.states = states;
+        }
+
+        @Override
+        public List<List<Object>> get(int index) {
+            return states.get(index);
+        }
+
+        @Override
+        public int size() {
+            return states.size();
+        }
+    }
+
+    /** The algorithm whose execution gave the states; empty if they were put together in another way. */
+    public Optional<Protocol<?>> protocol() {
+        return states instanceof Executed executed ? Optional.of(executed.protocol) : Optional.empty();
     }
 
     private static <P extends RoundProcess<?, ?>> Optional<Spec.Constraint<P>> brokenConstraint(Lockstep<P> run) {

@@ -1,0 +1,70 @@
+package dev.earshot.specs.diagram;
+
+import dev.earshot.specs.Pid;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The lines that a diagram shows of one process in one step, uncut.
+ *
+ * @param sent above the arrows
+ * @param state in the box below them
+ */
+record Labels(List<Line> sent, List<Line> state) {
+    /** The characters of a line; a longer one is cut. */
+    static final int LONGEST = 30;
+
+    private static final int MOST_SENT = 4;
+    private static final int MOST_IN_STATE = 8;
+
+    /** @param style the class of its element */
+    record Line(String text, String style, String whole) {
+        Line(String text, String style) {
+            this(Captions.cut(text, LONGEST), style, text);
+        }
+    }
+
+    /**
+     * @param width the characters within which several fields share a line
+     * @param allArrows whether the arrows say all that the process received
+     */
+    static Labels of(RunView run, Step step, Pid p, int width, boolean allArrows) {
+        Cell cell = step.cells().get(p.index());
+        List<Line> sent = new ArrayList<>();
+        if (run.source() != RunView.Source.STATES_ONLY) {
+            for (Cell.Sent one : cell.sent()) {
+                String to = Captions.processes(one.to(), run.n());
+                sent.add(new Line(allArrows && cell.sent().size() == 1 ? one.text() : to + ": " + one.text(), ""));
+            }
+        }
+        List<Line> state = new ArrayList<>();
+        if (!allArrows) {
+            Captions.received(run, step, p).forEach(text -> state.add(new Line(text, "note")));
+        }
+        Captions.altered(run, step, p).forEach(text -> state.add(new Line(text, "lie")));
+        Captions.coins(cell).ifPresent(text -> state.add(new Line(text, "note")));
+        Captions.flowed(Captions.changes(run, cell), " ", width).forEach(text -> state.add(new Line(text, "")));
+        List<Line> shown = atMost(state, MOST_IN_STATE);
+        Captions.output(run, cell).ifPresent(text -> shown.add(new Line(text, "output")));
+        Captions.thrown(cell).ifPresent(text -> shown.add(new Line(text, "bad")));
+        return new Labels(atMost(sent, MOST_SENT), shown);
+    }
+
+    private static List<Line> atMost(List<Line> lines, int most) {
+        if (lines.size() <= most) {
+            return lines;
+        }
+        List<Line> shown = new ArrayList<>(lines.subList(0, most - 1));
+        List<String> rest =
+                lines.subList(most - 1, lines.size()).stream().map(Line::whole).toList();
+        shown.add(new Line("… " + rest.size() + " more", "note", String.join("; ", rest)));
+        return shown;
+    }
+
+    static int widest(List<Line> lines) {
+        return lines.stream()
+                .mapToInt(line -> Captions.width(line.text()))
+                .max()
+                .orElse(0);
+    }
+}

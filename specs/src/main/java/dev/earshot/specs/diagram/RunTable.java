@@ -1,0 +1,185 @@
+package dev.earshot.specs.diagram;
+
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.lockstep.Trace;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.StringJoiner;
+
+/**
+ * A run as text for a terminal: a row for each round, a column for each process. No value is cut. A run that is too wide
+ * for that has a line for each process in each round.
+ *
+ * <pre>
+ *   round      | p0                     | p1                     | p2
+ *   init       | x=1                    | x=0                    | x=2
+ *   1 Collect  | sends (x=1 ts=0) to p0 | sends (x=0 ts=0) to p0 | sends (x=2 ts=0) to p0
+ *     coord p0 | got all; vote=0        |                        |
+ *   2 Propose  | sends 0 to all         |                        |
+ *              | got p0; x=0            | lost p0                | got p0; x=0
+ * </pre>
+ */
+public final class RunTable {
+    private static final int WIDTH = 120;
+    private static final String BAR = " | ";
+    private static final String THEN = "; ";
+
+    private enum Half {
+        SEND,
+        UPDATE,
+        BOTH
+    }
+
+    /** What a process sends, and then what happens to it; each in parts that stay on one line. */
+    private record Entry(List<String> sent, List<String> events, List<String> changes, List<String> results) {
+        List<String> lines(int width, Half half) {
+            List<String> parts = new ArrayList<>(half == Half.UPDATE ? List.of() : sent);
+            if (half == Half.SEND) {
+                return Captions.flowed(parts, THEN, width);
+            }
+            parts.addAll(events);
+            parts.addAll(Captions.flowed(changes, " ", width));
+            parts.addAll(results);
+            return Captions.flowed(parts, THEN, width);
+        }
+    }
+
+    private final RunView run;
+    private final Window window;
+
+    private RunTable(RunView run, Window window) {
+        this.run = run;
+        this.window = window;
+    }
+
+    /** The whole run of a trace. Lines are indented by two, and the last one is ended. */
+    public static String of(Trace trace) {
+        RunView run = RunView.of(trace);
+        return of(run, Window.all(run));
+    }
+
+    /** A part of a run. */
+    public static String of(RunView run, Window window) {
+        RunTable table = new RunTable(run, window.within(run));
+        return table.columns().orElseGet(table::list);
+    }
+
+    /** Empty if they do not fit. */
+    private Optional<String> columns() {
+        int count = window.processes().size();
+        int gutter = "round".length();
+        for (int i = window.firstStep(); i <= window.lastStep(); i++) {
+            for (String line : heading(i)) {
+                gutter = Math.max(gutter, Captions.width(line));
+            }
+        }
+        int most = (WIDTH - 2 - gutter) / count - BAR.length();
+        List<String> header = new ArrayList<>(List.of("round"));
+        window.processes().forEach(p -> header.add(p.toString()));
+        List<List<String>> rows = new ArrayList<>(List.of(header));
+        int[] widths = new int[count + 1];
+        for (int i = window.firstStep(), measured = 0; i <= window.lastStep(); i++) {
+            rows.addAll(rows(i, most));
+            for (; measured < rows.size(); measured++) {
+                for (int column = 0; column <= count; column++) {
+                    widths[column] = Math.max(
+                            widths[column], Captions.width(rows.get(measured).get(column)));
+                }
+            }
+            if (2 + Arrays.stream(widths).sum() + count * BAR.length() > WIDTH) {
+                return Optional.empty();
+            }
+        }
+        StringBuilder text = new StringBuilder();
+        for (List<String> row : rows) {
+            StringJoiner line = new StringJoiner(BAR, "  ", "");
+            for (int column = 0; column <= count; column++) {
+                line.add(row.get(column) + " ".repeat(widths[column] - Captions.width(row.get(column))));
+            }
+            text.append(line.toString().stripTrailing()).append('\n');
+        }
+        return Optional.of(text.toString());
+    }
+
+    /** All send before any receives, so the halves are aligned across the processes. Two have room for both on a line. */
+    private List<List<String>> rows(int index, int most) {
+        List<Entry> entries = new ArrayList<>();
+        window.processes().forEach(p -> entries.add(entry(index, p)));
+        List<List<String>> rows = new ArrayList<>();
+        for (Half half : entries.size() <= 2 ? List.of(Half.BOTH) : List.of(Half.SEND, Half.UPDATE)) {
+            List<List<String>> cells =
+                    entries.stream().map(entry -> entry.lines(most, half)).toList();
+            int height = cells.stream().mapToInt(List::size).max().orElse(0);
+            for (int line = 0; line < height; line++) {
+                List<String> row = new ArrayList<>(List.of(""));
+                for (List<String> cell : cells) {
+                    row.add(line < cell.size() ? cell.get(line) : "");
+                }
+                rows.add(row);
+            }
+        }
+        List<String> heading = heading(index);
+        for (int line = 0; line < heading.size(); line++) {
+            if (line == rows.size()) {
+                rows.add(new ArrayList<>(Collections.nCopies(entries.size() + 1, "")));
+            }
+            rows.get(line).set(0, heading.get(line));
+        }
+        return rows;
+    }
+
+    private String list() {
+        StringBuilder text = new StringBuilder();
+        int names = Pid.of(window.processes().bound() - 1).toString().length();
+        for (int i = window.firstStep(); i <= window.lastStep(); i++) {
+            text.append("  ")
+                    .append(String.join(
+                            ", ", heading(i).stream().map(String::strip).toList()))
+                    .append('\n');
+            for (Pid p : window.processes()) {
+                int most = WIDTH - 6 - names;
+                String name = p.toString();
+                for (String line : entry(i, p).lines(most, Half.BOTH)) {
+                    text.append("    ").append(name).append(" ".repeat(names + 2 - name.length()));
+                    text.append(line).append('\n');
+                    name = "";
+                }
+            }
+        }
+        return text.toString();
+    }
+
+    /** The coordinator is named where it changes, and at the start of each phase. */
+    private List<String> heading(int index) {
+        Step step = run.steps().get(index);
+        boolean named = !step.coordinators().isEmpty()
+                && (step.startsPhase()
+                        || index == window.firstStep()
+                        || !step.coordinators()
+                                .equals(run.steps().get(index - 1).coordinators()));
+        String heading = Captions.heading(run, step);
+        return named
+                ? List.of(heading, "  coord " + Captions.processes(step.coordinators(), run.n()))
+                : List.of(heading);
+    }
+
+    private Entry entry(int index, Pid p) {
+        Step step = run.steps().get(index);
+        Cell cell = step.cells().get(p.index());
+        List<String> events = new ArrayList<>(Captions.received(run, step, p));
+        events.addAll(Captions.altered(run, step, p));
+        Captions.coins(cell).ifPresent(events::add);
+        List<String> results = new ArrayList<>();
+        Captions.output(run, cell).ifPresent(results::add);
+        // the reason is told above the table
+        cell.thrown().ifPresent(what -> results.add("throws " + what.split(":", 2)[0]));
+        return new Entry(
+                Captions.sent(run, cell).stream().map(sent -> "sends " + sent).toList(),
+                events,
+                Captions.changes(run, cell),
+                results);
+    }
+}

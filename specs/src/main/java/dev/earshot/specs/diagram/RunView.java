@@ -1,0 +1,98 @@
+package dev.earshot.specs.diagram;
+
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Lockstep;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * All that is shown of a run, as text, taken from its execution in lock-step.
+ *
+ * @param schedule with the coins that were tossed
+ * @param fields the names of the state fields
+ * @param steps the start, then one for each round that was begun
+ * @param violation what the run is a counterexample to, in its last step
+ * @param source how much is known
+ * @param synchronous whether it matters who is heard of even if they send nothing, since that tells who has crashed
+ */
+public record RunView(
+        Schedule schedule,
+        List<String> fields,
+        List<Step> steps,
+        Optional<Violation> violation,
+        Source source,
+        boolean synchronous) {
+    /** Where a view comes from. */
+    public enum Source {
+        /** An algorithm that decides. */
+        DECIDING,
+        /** An algorithm with any other output. */
+        OUTPUTTING,
+        /** A trace that cannot be executed again: messages and outputs are unknown. */
+        STATES_ONLY
+    }
+
+    /** Copies the lists. */
+    public RunView {
+        fields = List.copyOf(fields);
+        steps = List.copyOf(steps);
+    }
+
+    /**
+     * Executes all rounds, up to one whose code throws, and evaluates every claim and assumption at each.
+     *
+     * @throws ProtocolException if {@code init} throws, or the code breaks a rule of the model
+     * @throws Lockstep.Unalterable if a message cannot be altered as the schedule says
+     */
+    public static <P extends RoundProcess<?, ?>> RunView execute(Protocol<P> protocol, Schedule schedule) {
+        return new Recorder<>(protocol, schedule, true).view(Optional.empty());
+    }
+
+    /** The run of a trace, without truths. It is executed again for its messages. */
+    public static RunView of(Trace trace) {
+        return of(trace, List.of(), false);
+    }
+
+    /**
+     * The run of a trace, with the truth of every claim and assumption at each round.
+     *
+     * @param rounds the names of the rounds of a phase, for a trace that does not know its algorithm; may be empty
+     */
+    public static RunView withTruths(Trace trace, List<String> rounds) {
+        return of(trace, rounds, true);
+    }
+
+    private static RunView of(Trace trace, List<String> rounds, boolean truths) {
+        return trace.protocol()
+                .flatMap(protocol -> repeated(protocol, trace, truths))
+                .orElseGet(() -> StatesOnly.view(trace, rounds));
+    }
+
+    /** Empty if the code does something else this time, since its messages would be those of another run. */
+    private static <P extends RoundProcess<?, ?>> Optional<RunView> repeated(
+            Protocol<P> protocol, Trace trace, boolean truths) {
+        try {
+            Recorder<P> recorder = new Recorder<>(protocol, trace.schedule(), truths);
+            RunView view = recorder.view(trace.violation());
+            return recorder.repeats(trace) ? Optional.of(view) : Optional.empty();
+        } catch (ProtocolException | Lockstep.Unalterable e) {
+            // a claim that the trace did not watch may be at fault
+            return truths ? repeated(protocol, trace, false) : Optional.empty();
+        }
+    }
+
+    /** The number of processes. */
+    public int n() {
+        return schedule.n();
+    }
+
+    /** The index of the last step, which is the number of rounds. */
+    public int last() {
+        return steps.size() - 1;
+    }
+}

@@ -1,0 +1,68 @@
+package dev.earshot.specs.diagram;
+
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Moment;
+import dev.earshot.specs.lockstep.RecordedCoins;
+import dev.earshot.specs.lockstep.Trace;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The view of a trace that cannot be executed again. Every process counts as sending something unknown to all. */
+final class StatesOnly {
+    private StatesOnly() {}
+
+    static RunView view(Trace trace, List<String> names) {
+        List<String> rounds = trace.protocol()
+                .map(it -> it.rounds().stream().map(Class::getSimpleName).toList())
+                .orElse(names);
+        int first = trace.schedule().start().map(Moment::round).orElse(0);
+        List<Step> steps = new ArrayList<>();
+        for (int i = 0; i <= trace.schedule().rounds().size(); i++) {
+            int round = first + i - 1;
+            boolean named = i > 0 && !rounds.isEmpty();
+            Optional<HeardOfSets> heard = i == 0
+                    ? Optional.empty()
+                    : Optional.of(trace.schedule().rounds().get(i - 1));
+            List<Cell> cells = new ArrayList<>();
+            for (Pid p : PidSet.all(trace.schedule().n())) {
+                cells.add(cell(trace, i, round, p));
+            }
+            steps.add(new Step(
+                    round + 1,
+                    named ? rounds.get(round % rounds.size()) : "",
+                    rounds.isEmpty() ? -1 : Math.max(first, round) / rounds.size(),
+                    named && round % rounds.size() == 0,
+                    heard,
+                    PidSet.empty(),
+                    List.of(),
+                    cells,
+                    List.of()));
+        }
+        return new RunView(
+                trace.schedule(), trace.fields(), steps, trace.violation(), RunView.Source.STATES_ONLY, false);
+    }
+
+    private static Cell cell(Trace trace, int step, int round, Pid p) {
+        List<Object> now =
+                step < trace.states().size() ? trace.states().get(step).get(p.index()) : List.of();
+        List<Object> before =
+                step == 0 || now.isEmpty() ? null : trace.states().get(step - 1).get(p.index());
+        return new Cell(
+                p,
+                step == 0
+                        ? List.of()
+                        : List.of(new Cell.Sent("", PidSet.all(trace.schedule().n()))),
+                now.stream().map(Values::text).toList(),
+                Values.changed(before, now),
+                Optional.empty(),
+                false,
+                trace.schedule().coins().stream()
+                        .filter(toss -> toss.round() == round && toss.process().equals(p))
+                        .map(RecordedCoins.Toss::outcome)
+                        .toList(),
+                Optional.empty());
+    }
+}

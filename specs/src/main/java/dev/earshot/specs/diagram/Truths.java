@@ -1,0 +1,119 @@
+package dev.earshot.specs.diagram;
+
+import dev.earshot.specs.GoodPhases;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.diagram.Truth.Status;
+import dev.earshot.specs.lockstep.ClaimWatch;
+import dev.earshot.specs.lockstep.Evaluation;
+import dev.earshot.specs.lockstep.GoodPhaseWatch;
+import dev.earshot.specs.lockstep.Lockstep;
+import dev.earshot.specs.lockstep.Thrown;
+import dev.earshot.specs.lockstep.Violation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Evaluates all that a specification says, step by step along one run. */
+final class Truths<P extends RoundProcess<?, ?>> {
+    private final Lockstep<P> run;
+    private final Spec<P> spec;
+    private final ClaimWatch<P> claims;
+    private final List<GoodPhaseWatch<P>> goodPhases = new ArrayList<>();
+    private List<Truth> last = List.of();
+
+    Truths(Lockstep<P> run) {
+        this.run = run;
+        this.spec = run.protocol().spec();
+        this.claims = new ClaimWatch<>(run.protocol());
+        spec.terminations().forEach(phases -> goodPhases.add(GoodPhaseWatch.of(run.protocol(), phases)));
+    }
+
+    /** Those of the current state and of the round that led to it; to be called once in each state. */
+    List<Truth> now() {
+        last = run.reading("a claim or an assumption", this::evaluated);
+        return last;
+    }
+
+    /** For a round that led to no state. */
+    List<Truth> unasked() {
+        return last.stream()
+                .map(it -> new Truth(it.name(), it.kind(), Status.NOT_ASKED, List.of(), "", it.place()))
+                .toList();
+    }
+
+    private List<Truth> evaluated() {
+        List<Truth> all = new ArrayList<>();
+        boolean stepped = run.hasStepped();
+        for (Spec.Constraint<P> it : spec.constraints()) {
+            all.add(new Row(it.name(), "constraint", it.where())
+                    .condition(!stepped, run.round(), () -> run.now().forAll(it.condition())));
+        }
+        for (Assumption<P> it : spec.given()) {
+            all.add(new Row(it.name(), "given", it.where())
+                    .condition(!stepped, 0, () -> it.claim().holds(run.initial())));
+        }
+        for (Assumption<P> it : spec.assumptions()) {
+            int round = run.round() - 1;
+            all.add(new Row(it.name(), Truth.ASSUMPTION, it.where())
+                    .condition(stepped && it.appliesIn(round), round, () -> it.allows(run.before())));
+        }
+        for (Claim<P> it : spec.claims()) {
+            Row row = new Row(it.name(), it.kind().name().toLowerCase(Locale.ROOT), it.where());
+            all.add(
+                    ClaimWatch.isAsked(run.protocol(), it, run.round(), stepped)
+                            ? row.claim(() -> claims.check(it, run), () -> Status.TRUE)
+                            : row.is(Status.NOT_ASKED));
+        }
+        for (int i = 0; i < goodPhases.size(); i++) {
+            GoodPhases<P> it = spec.terminations().get(i);
+            GoodPhaseWatch<P> watch = goodPhases.get(i);
+            all.add(new Row(it.name(), "termination", it.where())
+                    .claim(() -> watch.check(run), () -> watch.completed().isEmpty() ? Status.NOT_ASKED : Status.TRUE));
+        }
+        return all;
+    }
+
+    private record Row(String name, String kind, StackTraceElement where) {
+        Truth is(Status status) {
+            return new Truth(name, kind, status, List.of(), "", ProtocolException.place(where));
+        }
+
+        Truth condition(boolean asked, int round, BooleanSupplier value) {
+            return asked
+                    ? claim(
+                            Optional::empty,
+                            () -> Evaluation.holds(name, where, round, value) ? Status.TRUE : Status.FALSE)
+                    : is(Status.NOT_ASKED);
+        }
+
+        Truth claim(Supplier<Optional<Violation>> check, Supplier<Status> otherwise) {
+            try {
+                return check.get().map(this::broken).orElseGet(() -> is(otherwise.get()));
+            } catch (ProtocolException e) {
+                String thrown = Values.printable(Thrown.text(e.getCause() == null ? e : e.getCause()));
+                return new Truth(name, kind, Status.THREW, List.of(), thrown, ProtocolException.place(where));
+            }
+        }
+
+        private Truth broken(Violation violation) {
+            if (kind.equals(Truth.REACHABLE)) {
+                return is(Status.FALSE);
+            }
+            String part = violation.claim().equals(name) ? "" : "\"" + violation.claim() + "\" is ";
+            return new Truth(
+                    name,
+                    kind,
+                    Status.FALSE,
+                    violation.witnesses().stream().distinct().toList(),
+                    Values.printable(part + violation.falsePart()),
+                    ProtocolException.place(where));
+        }
+    }
+}

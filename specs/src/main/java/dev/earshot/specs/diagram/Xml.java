@@ -1,0 +1,30 @@
+package dev.earshot.specs.diagram;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+
+/** The text that goes into SVG and HTML. */
+final class Xml {
+    private Xml() {}
+
+    /** Any text as the content of an element, or of an attribute in double quotes. */
+    static String escaped(String text) {
+        return Values.printable(text)
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
+    }
+
+    /** A style sheet or script of this package, with the same bytes however it was checked out. */
+    static String resource(String name) {
+        try (InputStream in = Objects.requireNonNull(Xml.class.getResourceAsStream(name), name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
