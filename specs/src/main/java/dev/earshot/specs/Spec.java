@@ -1,8 +1,10 @@
 package dev.earshot.specs;
 
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -46,6 +48,8 @@ public final class Spec<P> {
     private final List<Assumption<P>> assumptions = new ArrayList<>();
     private final List<Claim<P>> claims = new ArrayList<>();
     private final List<GoodPhases<P>> terminations = new ArrayList<>();
+    private final Set<String> lemmas = new HashSet<>();
+    private final List<Guide<P>> guides = new ArrayList<>();
     private final List<Class<?>> phase;
     private Enforced<P> enforced;
 
@@ -164,6 +168,26 @@ public final class Spec<P> {
         return new EveryRound(ofPair(Claim.Kind.STEP, name, beforeAndAfter));
     }
 
+    /**
+     * A step claim that the other proofs about the same round may use. It is proved from the invariants at the start of
+     * the round and from the lemmas stated before it. Name its round with {@link EveryRound#in}.
+     */
+    public EveryRound lemma(String name, PairClaim<P> beforeAndAfter) {
+        EveryRound stated = step(name, beforeAndAfter);
+        lemmas.add(name);
+        return stated;
+    }
+
+    /**
+     * Guides the proof of a claim, as in {@code spec.proof("agreement").using("votes agree")}. Guidance is never taken
+     * on trust, and only the verifier reads it.
+     *
+     * @param claim the name of a claim, an assumption, a termination or one of its rounds, as reports print it
+     */
+    public Proof<P> proof(String claim) {
+        return new Proof<>(claim, guides::add);
+    }
+
     /** States the claim, and returns a callback that restricts it to some rounds. */
     private Consumer<List<Class<?>>> ofPair(Claim.Kind kind, String name, PairClaim<P> claim) {
         int place = claims.size();
@@ -186,7 +210,7 @@ public final class Spec<P> {
 
     /**
      * Copies the constraints, assumptions, claims and terminations of another specification whose names pass the
-     * filter. Each keeps the line where it was stated first.
+     * filter, with their guidance. Each keeps the line where it was stated first.
      *
      * @throws ProtocolException if a name is in use here, or both specifications enforce something
      */
@@ -204,6 +228,20 @@ public final class Spec<P> {
             enforce(it.name(), it.claim());
             enforced = it;
         });
+        other.lemmas.stream().filter(wanted).forEach(lemmas::add);
+        // a name that the other specification lacks stays, so that the verifier still reports it
+        Predicate<String> stays = name -> names.contains(name) || !other.names.contains(name);
+        for (Guide<P> guide : other.guides) {
+            if (stays.test(guide.claim())) {
+                guides.add(
+                        guide instanceof Guide.Using<P> using
+                                ? new Guide.Using<>(
+                                        using.claim(),
+                                        using.names().stream().filter(stays).toList(),
+                                        using.where())
+                                : guide);
+            }
+        }
     }
 
     private <T> void include(List<T> stated, Function<T, String> name, Predicate<String> wanted, List<T> into) {
@@ -234,6 +272,7 @@ public final class Spec<P> {
                 .walk(frames -> frames.filter(frame -> {
                             String name = frame.getClassName();
                             return !name.equals(Spec.class.getName())
+                                    && !name.equals(Proof.class.getName())
                                     && !name.equals(GoodPhases.class.getName())
                                     && !name.equals(Consensus.class.getName());
                         })
@@ -262,9 +301,19 @@ public final class Spec<P> {
         return Optional.ofNullable(enforced);
     }
 
-    /** Invariants, properties, steps and reachable claims, in the order stated. */
+    /** Invariants, properties, steps and reachable claims, in the order stated. Lemmas are among the steps. */
     public List<Claim<P>> claims() {
         return List.copyOf(claims);
+    }
+
+    /** Whether the step claim of this name was stated as a lemma. */
+    public boolean isLemma(String name) {
+        return lemmas.contains(name);
+    }
+
+    /** The guidance for proofs, in the order stated. */
+    public List<Guide<P>> guides() {
+        return List.copyOf(guides);
     }
 
     /** The good phases, in the order stated. */
@@ -375,7 +424,100 @@ public final class Spec<P> {
         }
     }
 
-    /** An assumption or a step claim that was just stated. It applies to every round unless it is restricted. */
+    /** A condition on one process of a global state. */
+    @FunctionalInterface
+    public interface Choice<P> extends Serializable {
+        /** Whether it holds of q. */
+        boolean holds(Global<P> g, P q);
+    }
+
+    /** A condition on two processes of a global state. */
+    @FunctionalInterface
+    public interface Relation<P> extends Serializable {
+        /** Whether it holds of p and q. */
+        boolean holds(Global<P> g, P p, P q);
+    }
+
+    /**
+     * Takes the guidance for the proof of one claim.
+     *
+     * @param <P> the processes
+     */
+    public static final class Proof<P> {
+        private final String claim;
+        private final Consumer<Guide<P>> guides;
+
+        Proof(String claim, Consumer<Guide<P>> guides) {
+            this.claim = Objects.requireNonNull(claim, "the name of the claim");
+            this.guides = guides;
+        }
+
+        /**
+         * Leaves all other stated invariants and lemmas out of the proof. An invariant still assumes itself at the start
+         * of the round. Several calls add up.
+         */
+        public Proof<P> using(String... invariantsAndLemmas) {
+            guides.accept(new Guide.Using<>(claim, List.of(invariantsAndLemmas), caller()));
+            return this;
+        }
+
+        /**
+         * Says which process to take for the outermost {@code exists} or {@code existsValue} of the claim: any that
+         * satisfies the condition. The condition is about the state that the claim is about; for a step claim or a
+         * lemma, the one before the round.
+         */
+        public Proof<P> witness(Choice<P> chosen) {
+            guides.accept(new Guide.Witness<>(claim, chosen, caller()));
+            return this;
+        }
+
+        /** The same where the choice of q depends on p, the process of the nearest {@code forAll} around it. */
+        public Proof<P> witness(Relation<P> chosen) {
+            guides.accept(new Guide.WitnessForEach<>(claim, chosen, caller()));
+            return this;
+        }
+
+        /**
+         * Gives heard-of sets that satisfy the assumption, or the conditions of the good rounds, and so show that these
+         * are possible: p hears of q, unaltered, exactly if the relation holds.
+         */
+        public Proof<P> heardOf(Relation<P> hears) {
+            guides.accept(new Guide.HeardOf<>(claim, hears, caller()));
+            return this;
+        }
+    }
+
+    /**
+     * One call of a method of {@link Proof}, as the verifier reads it.
+     *
+     * @param <P> the processes
+     */
+    public sealed interface Guide<P> {
+        /** The name of the claim whose proof it guides. */
+        String claim();
+
+        /** The line that stated it. */
+        StackTraceElement where();
+
+        /** A call of {@link Proof#using}. */
+        record Using<P>(String claim, List<String> names, StackTraceElement where) implements Guide<P> {
+            /** Copies the list. */
+            public Using {
+                names = List.copyOf(names);
+            }
+        }
+
+        /** A call of {@link Proof#witness(Choice)}. */
+        record Witness<P>(String claim, Choice<P> chosen, StackTraceElement where) implements Guide<P> {}
+
+        /** A call of {@link Proof#witness(Relation)}. */
+        record WitnessForEach<P>(String claim, Relation<P> chosen, StackTraceElement where) implements Guide<P> {}
+
+        /** A call of {@link Proof#heardOf}. */
+        record HeardOf<P>(String claim, Relation<P> hears, StackTraceElement where) implements Guide<P> {}
+    }
+
+    /** An assumption, a step claim or a lemma that was just stated. It applies to every round unless it is restricted. */
     public static final class EveryRound {
         private final Consumer<List<Class<?>>> restrict;
 

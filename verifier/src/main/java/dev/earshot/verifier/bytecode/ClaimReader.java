@@ -8,6 +8,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.Spec.Guide;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Protocol;
@@ -30,6 +31,7 @@ import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Enforced;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.StatedClaim.Guidance;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -40,6 +42,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads the claims of a specification. */
 final class ClaimReader<P extends RoundProcess<?, ?>> {
@@ -47,12 +50,15 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
     private final Machine machine;
     private final Protocol<P> protocol;
     private final int rounds;
+    private final GuideChecks<P> checks;
 
     ClaimReader(Spec<P> spec, Machine machine, Protocol<P> protocol) {
         this.spec = spec;
         this.machine = machine;
         this.protocol = protocol;
         this.rounds = protocol.rounds().size();
+        this.checks =
+                new GuideChecks<>(spec, (where, why) -> machine.refusals.add(place(where), why, "the specification"));
     }
 
     static CodePlace place(StackTraceElement where) {
@@ -189,6 +195,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
         return spec.assumptions().stream()
                 .map(each -> condition(
                         StatedClaim.Kind.ASSUMPTION, each, everyRound().filter(each::appliesIn)))
+                .map(each -> guided(each, Set.of(each.name())))
                 .toList();
     }
 
@@ -225,7 +232,51 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
     }
 
     List<StatedClaim> claims() {
-        return spec.claims().stream().map(this::claim).toList();
+        List<StatedClaim> claims = spec.claims().stream()
+                .map(this::claim)
+                .map(each -> guided(each, Set.of(each.name())))
+                .toList();
+        claims.forEach(each -> checks.requireExistential(each.name(), List.of(each)));
+        return claims;
+    }
+
+    /** The claim with the guidance that is given under any of these names. */
+    private StatedClaim guided(StatedClaim claim, Set<String> names) {
+        boolean isCondition = claim.kind() == StatedClaim.Kind.ASSUMPTION || claim.kind() == StatedClaim.Kind.CONDITION;
+        Optional<List<String>> using = Optional.empty();
+        List<Guidance.Witness> witnesses = new ArrayList<>();
+        List<Guidance.Witness> heardOf = new ArrayList<>();
+        for (Guide<P> guide : checks.accepted()) {
+            if (!names.contains(guide.claim()) || isCondition != guide instanceof Guide.HeardOf<P>) {
+                continue;
+            }
+            if (guide instanceof Guide.Using<P> named) {
+                using = Optional.of(Stream.concat(using.orElse(List.of()).stream(), named.names().stream())
+                        .toList());
+            } else {
+                claim.at().forEach(at -> (isCondition ? heardOf : witnesses).add(witness(guide, claim, at.round())));
+            }
+        }
+        boolean isLemma = claim.kind() == StatedClaim.Kind.STEP && spec.isLemma(claim.name());
+        return claim.guided(new Guidance(isLemma, using, witnesses, heardOf));
+    }
+
+    /** A witness is never executed, and any formula will do as one, so it need not be defined everywhere. */
+    private Guidance.Witness witness(Guide<P> guide, StatedClaim claim, int round) {
+        Val.Global g = now(round, claim.kind() == StatedClaim.Kind.STEP);
+        Var p = Var.fresh("p", Sort.PID);
+        Var q = Var.fresh("w", Sort.PID);
+        List<Val> both = List.of(g, new Val.Process(p, g.view()), new Val.Process(q, g.view()));
+        CodePlace where = place(guide.where());
+        StatedClaim.At read;
+        if (guide instanceof Guide.Witness<P> one) {
+            read = read(Spec.Choice.class, one.chosen(), claim.name(), where, round, List.of(g, both.get(2)));
+        } else {
+            Object relation =
+                    guide instanceof Guide.HeardOf<P> sets ? sets.hears() : ((Guide.WitnessForEach<P>) guide).chosen();
+            read = read(Spec.Relation.class, relation, claim.name(), where, round, both);
+        }
+        return new Guidance.Witness(round, where, p, q, read.formula());
     }
 
     private StatedClaim claim(Claim<P> claim) {
@@ -288,12 +339,19 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
         for (int i = 0; i < phases.links().size(); i++) {
             GoodPhases.Link<P> link = phases.links().get(i);
             int round = i % rounds;
-            List<StatedClaim> conditions = link.conditions().stream()
-                    .map(each -> condition(StatedClaim.Kind.CONDITION, each, IntStream.of(round)))
-                    .toList();
-            links.add(new GoodRounds.Link(
-                    conditions, reached(link.claim(), link.reached(), link.where(), (round + 1) % rounds)));
+            Set<String> names = Set.of(phases.name(), phases.nameOf(link));
+            List<StatedClaim> conditions = new ArrayList<>();
+            for (Assumption<P> each : link.conditions()) {
+                StatedClaim condition = condition(StatedClaim.Kind.CONDITION, each, IntStream.of(round));
+                conditions.add(conditions.isEmpty() ? guided(condition, names) : condition);
+            }
+            StatedClaim reached =
+                    guided(reached(link.claim(), link.reached(), link.where(), (round + 1) % rounds), names);
+            checks.requireExistential(phases.nameOf(link), List.of(reached));
+            links.add(new GoodRounds.Link(conditions, reached));
         }
+        checks.requireExistential(
+                phases.name(), links.stream().map(GoodRounds.Link::reached).toList());
         return new GoodRounds(phases.name(), place(phases.where()), start, links);
     }
 

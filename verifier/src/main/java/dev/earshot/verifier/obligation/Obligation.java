@@ -29,7 +29,7 @@ public record Obligation(
     public enum Kind {
         /** The initial states satisfy an invariant. */
         INITIAL,
-        /** A round keeps an invariant. */
+        /** A round keeps an invariant, or satisfies a lemma. */
         KEPT,
         /** A property follows from the invariants. */
         FOLLOWS,

@@ -19,6 +19,7 @@ import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.StatedClaim.Guidance;
 import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
@@ -40,7 +41,8 @@ import java.util.stream.IntStream;
  * fails; and in every good phase the goal is reached.
  *
  * <p>The invariants are proved together, so that a claim is established only if the obligations of all invariants are
- * valid, its own are, and the assumptions are satisfiable.
+ * valid, its own are, and the assumptions are satisfiable. Lemmas count as invariants in this. There is no circle, since a
+ * lemma is proved without the invariants at the end of its round, and without later lemmas.
  *
  * @hidden
  */
@@ -57,6 +59,12 @@ public final class Obligations {
 
     /** The name that obligations use for the code that says whether a round has heard enough. */
     public static final String ENOUGH = "enough()";
+
+    /** How the goal for an author's heard-of sets is labelled, before their place. */
+    public static final String GIVEN_SETS = "the heard-of sets given at ";
+
+    /** What follows the name of an invariant in the label of its reading at the end of a round. */
+    static final String AFTER = ", after";
 
     private static final int TRIES = 64;
 
@@ -78,6 +86,7 @@ public final class Obligations {
         Obligations made = new Obligations(system);
         made.given();
         made.assumptions();
+        made.premises.lemmas().forEach(made::lemma);
         made.premises.invariants().forEach(made::invariant);
         made.definedness();
         system.claims().forEach(made::claim);
@@ -122,6 +131,23 @@ public final class Obligations {
     }
 
     /**
+     * Adds an obligation as its author guides it. All premises must be consistent, whichever of them the proof uses;
+     * lemmas are left out of that, since a false one would make every claim look vacuous.
+     *
+     * @param goal the claim's formula, with its witnesses
+     */
+    private void addGuided(
+            Kind kind, String claim, String name, StatedClaim stated, int round, List<Labelled> given, Term goal) {
+        List<Labelled> usable = new ArrayList<>(given);
+        if (kind != Kind.FOLLOWS) {
+            usable.addAll(premises.lemmasFor(stated, round));
+        }
+        usable.removeIf(premises.leftOutBy(stated));
+        Sequent sequent = premises.sequent(name, usable, stated.name(), goal);
+        add(kind, claim, name, stated.where(), round, List.of(sequent), premises.sinceStart(given, goal));
+    }
+
+    /**
      * The conditions on the initial state are satisfiable, so that claims are not vacuous, and their code does not
      * throw.
      */
@@ -151,10 +177,8 @@ public final class Obligations {
                     .toList();
             if (!stated.isEmpty()) {
                 String names = stated.stream().map(StatedClaim::name).collect(Collectors.joining(", "));
-                Term all = Terms.and(
-                        stated.stream().map(it -> it.at(here).get().formula()).toList());
                 String name = "possible in " + roundName(round) + ": " + names;
-                possible(stated.get(0).name(), name, stated.get(0).where(), round, premises.at(round), all);
+                possible(stated.get(0).name(), name, stated, round, premises.at(round));
             }
             for (StatedClaim assumption : stated) {
                 enforced(assumption, round);
@@ -194,12 +218,23 @@ public final class Obligations {
     }
 
     /**
-     * The condition on heard-of sets is satisfiable. The witnesses tried are simple sets without altered messages, for
-     * all n and for all large enough n.
+     * The conditions on heard-of sets are satisfiable together. The witnesses tried are the author's, then simple sets.
+     * They have no altered messages, and are tried for all n and for all large enough n.
      */
-    private void possible(String claim, String name, CodePlace where, int round, List<Labelled> given, Term condition) {
+    private void possible(String claim, String name, List<StatedClaim> stated, int round, List<Labelled> given) {
+        Term condition = Terms.and(stated.stream()
+                .flatMap(it -> it.at(round).stream())
+                .map(StatedClaim.At::formula)
+                .toList());
         List<Sequent> alternatives = new ArrayList<>();
-        Map<String, BinaryOperator<Term>> tried = new LinkedHashMap<>(HEARD);
+        Map<String, BinaryOperator<Term>> tried = new LinkedHashMap<>();
+        for (StatedClaim each : stated) {
+            for (Guidance.Witness sets : each.guidance().heardOf(round)) {
+                String label = GIVEN_SETS + sets.where();
+                tried.put(tried.containsKey(label) ? label + " (" + tried.size() + ")" : label, sets::of);
+            }
+        }
+        tried.putAll(HEARD);
         List<BinaryOperator<Term>> links = demandedLinks(condition);
         if (!links.isEmpty()) {
             tried.put(
@@ -222,7 +257,7 @@ public final class Obligations {
         List<Labelled> together = new ArrayList<>(given);
         together.addAll(premises.arrivals(round));
         together.add(new Labelled(name, condition));
-        add(Kind.POSSIBLE, claim, name, where, round, alternatives, together);
+        add(Kind.POSSIBLE, claim, name, stated.get(0).where(), round, alternatives, together);
     }
 
     private static Labelled atLeast(int least) {
@@ -261,6 +296,20 @@ public final class Obligations {
                         (receiver, sender) -> Terms.not(Rewriting.substitute(unheard, Map.of(p, receiver, q, sender))));
     }
 
+    private void lemma(StatedClaim lemma) {
+        for (StatedClaim.At at : lemma.at()) {
+            String name = "lemma for " + roundName(at.round()) + ": " + lemma.name();
+            addGuided(
+                    Kind.KEPT,
+                    lemma.name(),
+                    name,
+                    lemma,
+                    at.round(),
+                    premises.stepping(at.round()),
+                    Witnessed.goal(lemma, at));
+        }
+    }
+
     private void invariant(StatedClaim invariant) {
         String claim = invariant.name();
         invariant.at(0).ifPresent(at -> {
@@ -268,15 +317,16 @@ public final class Obligations {
             given.add(premises.initialState());
             given.addAll(premises.given());
             String name = "initially: " + claim;
-            Sequent sequent = new Sequent(name, given, new Labelled(claim, system.initially(at.formula())));
+            Sequent sequent =
+                    new Sequent(name, given, new Labelled(claim, system.initially(Witnessed.goal(invariant, at))));
             add(Kind.INITIAL, claim, name, invariant.where(), 0, List.of(sequent), given);
         });
         for (int round = 0; round < system.rounds().size(); round++) {
             Optional<StatedClaim.At> after = invariant.at(next(round));
             if (after.isPresent()) {
-                Term goal = system.after(round, after.get().formula());
+                Term goal = system.after(round, Witnessed.goal(invariant, after.get()));
                 String name = roundName(round) + " keeps: " + claim;
-                add(Kind.KEPT, claim, name, invariant.where(), round, premises.stepping(round), claim, goal);
+                addGuided(Kind.KEPT, claim, name, invariant, round, premises.stepping(round), goal);
             }
         }
     }
@@ -405,35 +455,35 @@ public final class Obligations {
         for (StatedClaim invariant : premises.invariants()) {
             invariant
                     .at(next(round))
-                    .ifPresent(at ->
-                            given.add(new Labelled(invariant.name() + ", after", system.after(round, at.formula()))));
+                    .ifPresent(
+                            at -> given.add(new Labelled(invariant.name() + AFTER, system.after(round, at.formula()))));
         }
         return given;
     }
 
     private void claim(StatedClaim claim) {
-        for (StatedClaim.At at : claim.at()) {
+        for (StatedClaim.At at : claim.isLemma() ? List.<StatedClaim.At>of() : claim.at()) {
+            int round = at.round();
+            String name = roundName(round) + ": " + claim.name();
             switch (claim.kind()) {
                 case PROPERTY, PROPERTY_SINCE_START ->
-                    add(
+                    addGuided(
                             Kind.FOLLOWS,
                             claim.name(),
-                            "at the start of " + roundName(at.round()) + ": " + claim.name(),
-                            claim.where(),
-                            at.round(),
-                            premises.at(at.round()),
-                            claim.name(),
-                            at.formula());
+                            "at the start of " + name,
+                            claim,
+                            round,
+                            premises.at(round),
+                            Witnessed.goal(claim, at));
                 case STEP ->
-                    add(
+                    addGuided(
                             Kind.STEP,
                             claim.name(),
-                            "across " + roundName(at.round()) + ": " + claim.name(),
-                            claim.where(),
-                            at.round(),
-                            acrossRound(at.round()),
-                            claim.name(),
-                            at.formula());
+                            "across " + name,
+                            claim,
+                            round,
+                            acrossRound(round),
+                            Witnessed.goal(claim, at));
                 case CONSTRAINT, ASSUMPTION, INVARIANT, INVARIANT_SINCE_START, REACHABLE, CONDITION, REACHED -> {}
             }
         }
@@ -458,18 +508,10 @@ public final class Obligations {
                     given.addAll(Arrivals.unaltered(premises.relation(round), at.formula()));
                 });
             }
+            StatedClaim then = link.reached();
             Term goal = system.after(
-                    round, link.reached().at(next(round)).orElseThrow().formula());
-            String name = step + link.reached().name();
-            add(
-                    Kind.LINK,
-                    chain.name(),
-                    name,
-                    link.reached().where(),
-                    round,
-                    given,
-                    link.reached().name(),
-                    goal);
+                    round, Witnessed.goal(then, then.at(next(round)).orElseThrow()));
+            addGuided(Kind.LINK, chain.name(), step + then.name(), then, round, given, goal);
             reached = Optional.of(link.reached());
         }
     }
@@ -478,19 +520,11 @@ public final class Obligations {
         if (link.conditions().isEmpty()) {
             return;
         }
-        List<Term> parts = new ArrayList<>();
         List<StatedClaim> stated = new ArrayList<>(link.conditions());
         stated.addAll(system.assumptions());
-        stated.forEach(it -> it.at(round).ifPresent(at -> parts.add(at.formula())));
         List<Labelled> given = premises.at(round);
         given.addAll(from);
         String names = link.conditions().stream().map(StatedClaim::name).collect(Collectors.joining(", "));
-        possible(
-                chain.name(),
-                step + "possible: " + names,
-                link.conditions().get(0).where(),
-                round,
-                given,
-                Terms.and(parts));
+        possible(chain.name(), step + "possible: " + names, stated, round, given);
     }
 }

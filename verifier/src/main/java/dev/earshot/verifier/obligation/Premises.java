@@ -15,7 +15,10 @@ import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The hypotheses for proofs about an algorithm, by the round that they are about.
@@ -197,6 +200,35 @@ public final class Premises {
         List<StatedClaim> invariants = new ArrayList<>(system.presence());
         system.claims().stream().filter(StatedClaim::isInvariant).forEach(invariants::add);
         return invariants;
+    }
+
+    /** The lemmas, in the order stated. */
+    List<StatedClaim> lemmas() {
+        return system.claims().stream().filter(StatedClaim::isLemma).toList();
+    }
+
+    /** The lemmas about a round that the proof of a claim may use: all, or for a lemma those stated before it. */
+    public List<Labelled> lemmasFor(StatedClaim claim, int round) {
+        return lemmas().stream()
+                .takeWhile(lemma -> !(claim.isLemma() && lemma.name().equals(claim.name())))
+                .flatMap(lemma -> lemma.at(round).map(at -> new Labelled(lemma.name(), at.formula())).stream())
+                .toList();
+    }
+
+    /** Whether a premise is an invariant or a lemma that the author leaves out of the proof of the claim. */
+    Predicate<Labelled> leftOutBy(StatedClaim claim) {
+        Set<Labelled> before = new HashSet<>();
+        Set<String> after = new HashSet<>();
+        for (StatedClaim other : system.claims()) {
+            if ((other.isInvariant() || other.isLemma())
+                    && !claim.guidance().uses(other.name())
+                    && !other.equals(claim)) {
+                // by formula too, since a claim of a good round may have the name of an invariant
+                other.at().forEach(at -> before.add(new Labelled(other.name(), at.formula())));
+                after.add(other.name() + Obligations.AFTER);
+            }
+        }
+        return premise -> before.contains(premise) || after.contains(premise.label());
     }
 
     /** The relation of the round with this place in the phase. */

@@ -1,11 +1,14 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A claim, assumption or condition with the name its author gave it.
@@ -17,8 +20,9 @@ import java.util.stream.Stream;
  * @param name what reports call it
  * @param where the line that stated it
  * @param at its reading at each round of the phase where it is stated, in order
+ * @param guidance how its author guides its proof
  */
-public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at) {
+public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at, Guidance guidance) {
     /** What a claim is about, and its role. */
     public enum Kind {
         /** About the parameters and n: always true. */
@@ -82,9 +86,85 @@ public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at) 
         }
     }
 
+    /**
+     * How an author guides the proof of one claim. None of it is trusted: a lemma has obligations of its own, {@code using}
+     * only removes premises, a witness gives an equivalent goal, and heard-of sets are put into the condition to be met.
+     *
+     * @param isLemma whether the claim, a step claim, is a premise of the other proofs about its rounds
+     * @param using the only stated invariants and lemmas that the proof may use; absent if it may use all
+     * @param witnesses for the existentials of the claim
+     * @param heardOf heard-of sets that satisfy the claim, which is an assumption or a condition
+     */
+    @NullMarked
+    public record Guidance(
+            boolean isLemma, Optional<List<String>> using, List<Witness> witnesses, List<Witness> heardOf) {
+        /** No guidance. */
+        public static final Guidance NONE = new Guidance(false, Optional.empty(), List.of(), List.of());
+
+        /**
+         * A condition on two processes, for the claim's reading at one round.
+         *
+         * @param p the process for which another is chosen, or the receiver; need not occur
+         * @param q the chosen process, or the sender
+         */
+        public record Witness(int round, CodePlace where, Var p, Var q, Term condition) {
+            /** The condition on these processes. */
+            public Term of(Term first, Term second) {
+                return Rewriting.substitute(condition, Map.of(p, first, q, second));
+            }
+
+            private Witness map(UnaryOperator<Term> change) {
+                return new Witness(round, where, p, q, change.apply(condition));
+            }
+        }
+
+        /** Copies the lists. */
+        public Guidance {
+            using = using.map(List::copyOf);
+            witnesses = List.copyOf(witnesses);
+            heardOf = List.copyOf(heardOf);
+        }
+
+        /** Whether the proof may use the invariant or lemma of this name. */
+        public boolean uses(String name) {
+            return using.map(names -> names.contains(name)).orElse(true);
+        }
+
+        /** The witnesses for the reading at a round. */
+        public List<Witness> witnesses(int round) {
+            return witnesses.stream().filter(each -> each.round() == round).toList();
+        }
+
+        /** The heard-of sets for a round. */
+        public List<Witness> heardOf(int round) {
+            return heardOf.stream().filter(each -> each.round() == round).toList();
+        }
+
+        Stream<Term> terms() {
+            return Stream.concat(witnesses.stream(), heardOf.stream()).map(Witness::condition);
+        }
+
+        Guidance witnessesOnly() {
+            return new Guidance(false, Optional.empty(), witnesses, heardOf);
+        }
+
+        Guidance map(UnaryOperator<Term> change) {
+            return new Guidance(
+                    isLemma,
+                    using,
+                    witnesses.stream().map(each -> each.map(change)).toList(),
+                    heardOf.stream().map(each -> each.map(change)).toList());
+        }
+    }
+
     /** Copies the list. */
     public StatedClaim {
         at = List.copyOf(at);
+    }
+
+    /** A claim without guidance. */
+    public StatedClaim(Kind kind, String name, CodePlace where, List<At> at) {
+        this(kind, name, where, at, Guidance.NONE);
     }
 
     /** The reading at the start of the round with this place in the phase, if it is stated there. */
@@ -102,8 +182,18 @@ public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at) 
         return kind == Kind.INVARIANT || kind == Kind.INVARIANT_SINCE_START;
     }
 
+    /** Whether it is a step claim that the other proofs about its rounds may use. */
+    public boolean isLemma() {
+        return kind == Kind.STEP && guidance.isLemma();
+    }
+
+    /** The same claim with other guidance. */
+    public StatedClaim guided(Guidance other) {
+        return new StatedClaim(kind, name, where, at, other);
+    }
+
     StatedClaim map(UnaryOperator<Term> change) {
         return new StatedClaim(
-                kind, name, where, at.stream().map(each -> each.map(change)).toList());
+                kind, name, where, at.stream().map(each -> each.map(change)).toList(), guidance.map(change));
     }
 }

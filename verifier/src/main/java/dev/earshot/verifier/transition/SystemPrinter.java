@@ -188,7 +188,9 @@ final class SystemPrinter {
     }
 
     private void claim(StatedClaim claim) {
-        String kind = claim.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        String kind = claim.isLemma()
+                ? "lemma"
+                : claim.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         String title = "  " + kind + " \"" + claim.name() + "\" (" + claim.where() + ")";
         boolean everywhere =
                 claim.at().stream().map(StatedClaim.At::formula).distinct().count() == 1

@@ -67,15 +67,29 @@ public record TransitionSystem(
     }
 
     /**
-     * The same with only those claims and terminations that have one of these names, and with all invariants, on which
-     * they rest.
+     * The same with only those claims and terminations that have one of these names, and with all invariants and
+     * lemmas, on which they rest.
      */
     public TransitionSystem withClaims(Set<String> names) {
         return claiming(
-                each -> each.isInvariant() || names.contains(each.name()),
+                each -> each.isInvariant() || each.isLemma() || names.contains(each.name()),
                 terminations.stream()
                         .filter(chain -> names.contains(chain.name()))
                         .toList());
+    }
+
+    /** The same where every proof may use every invariant, and lemmas are plain step claims. Witnesses stay. */
+    public TransitionSystem unguided() {
+        UnaryOperator<StatedClaim> plain =
+                claim -> claim.guided(claim.guidance().witnessesOnly());
+        List<GoodRounds> chains = new ArrayList<>();
+        for (GoodRounds chain : terminations) {
+            List<GoodRounds.Link> links = chain.links().stream()
+                    .map(link -> new GoodRounds.Link(link.conditions(), plain.apply(link.reached())))
+                    .toList();
+            chains.add(new GoodRounds(chain.name(), chain.where(), chain.start(), links));
+        }
+        return claiming(claims.stream().map(plain).toList(), chains);
     }
 
     /** The same with more claims. */
@@ -120,7 +134,7 @@ public record TransitionSystem(
                 terminating);
     }
 
-    /** Whether a claim, an assumption or a constraint speaks of the function. */
+    /** Whether a claim, an assumption, a constraint or a witness speaks of the function. */
     public boolean speaksOf(Function function) {
         List<StatedClaim> stated = new ArrayList<>(constraints);
         stated.addAll(assumptions);
@@ -133,8 +147,10 @@ public record TransitionSystem(
             });
         }
         return stated.stream()
-                .flatMap(claim -> claim.at().stream())
-                .anyMatch(at -> Rewriting.functions(at.formula()).contains(function));
+                .flatMap(claim -> Stream.concat(
+                        claim.at().stream().map(StatedClaim.At::formula),
+                        claim.guidance().terms()))
+                .anyMatch(formula -> Rewriting.functions(formula).contains(function));
     }
 
     /**

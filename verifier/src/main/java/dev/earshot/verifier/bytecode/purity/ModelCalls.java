@@ -34,8 +34,15 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ModelCalls {
     /** The functions of the model. Specifications store lambdas of these types, and these are read as claims. */
-    static final Set<Class<?>> FUNCTIONS =
-            Set.of(StateClaim.class, PairClaim.class, LocalClaim.class, Condition.class, Term.class, IntTerm.class);
+    static final Set<Class<?>> FUNCTIONS = Set.of(
+            StateClaim.class,
+            PairClaim.class,
+            LocalClaim.class,
+            Condition.class,
+            Term.class,
+            IntTerm.class,
+            Spec.Choice.class,
+            Spec.Relation.class);
 
     /** With their nested classes, these store the functions that they are given, and call none without a state. */
     private static final Set<Class<?>> DECLARING =
