@@ -27,7 +27,7 @@ public final class Spelling {
 
     private static boolean isNear(String typed, String name) {
         int most = Math.max(1, Math.max(typed.length(), name.length()) / 3);
-        return distance(typed, name) <= most || typed.length() >= 3 && name.contains(typed);
+        return distance(typed, name) <= most || (typed.length() >= 3 && name.contains(typed));
     }
 
     /**

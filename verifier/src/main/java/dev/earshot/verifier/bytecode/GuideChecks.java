@@ -170,7 +170,7 @@ final class GuideChecks<P> {
                     .filter(witness -> witness.where().equals(where))
                     .toList();
             // a claim that was refused reads as true, and needs no second error
-            return at.formula() == Literal.TRUE
+            return at.formula().equals(Literal.TRUE)
                     || !Witnessed.only(own, at.formula()).equals(at.formula());
         });
     }

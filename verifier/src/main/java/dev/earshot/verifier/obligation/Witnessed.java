@@ -69,7 +69,7 @@ public final class Witnessed {
             List<Var> bound = bind.variables();
             if (bind.is(Binder.FOR_ALL) == isPositive) {
                 Term body = in(bind.body(), isPositive, bound.get(bound.size() - 1));
-                return body == bind.body()
+                return body.equals(bind.body())
                         ? formula
                         : isPositive ? Terms.forAll(bound, body) : Terms.exists(bound, body);
             }
@@ -96,7 +96,7 @@ public final class Witnessed {
             if (condition instanceof Apply equal && equal.is(Operator.EQ)) {
                 for (int side = 0; side < 2; side++) {
                     Term named = equal.argument(1 - side);
-                    if (equal.argument(side) == some && !named.free().contains(some)) {
+                    if (equal.argument(side).equals(some) && !named.free().contains(some)) {
                         return Rewriting.substitute(body, variable, named);
                     }
                 }
