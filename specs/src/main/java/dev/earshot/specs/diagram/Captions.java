@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The words that the table, the diagram and the page have in common. */
 final class Captions {
@@ -106,10 +107,10 @@ final class Captions {
     }
 
     /** The fields that changed, as in {@code x=1}. The field of a decision is left to {@link #output}. */
-    static List<String> changes(RunView run, Cell cell) {
+    static List<String> changes(RunView run, Step step, Cell cell) {
         boolean decides = run.source() == RunView.Source.DECIDING && cell.outputChanged();
         List<String> parts = new ArrayList<>();
-        for (int i : cell.changed()) {
+        for (int i : step.heardOf().isEmpty() ? telling(run, step) : cell.changed()) {
             String field = run.fields().get(i);
             String value = cell.values().get(i);
             if (!(decides && field.equals("decision") && cell.output().equals(Optional.of(value)))) {
@@ -117,6 +118,16 @@ final class Captions {
             }
         }
         return parts;
+    }
+
+    /** The fields that some process has set at the start; all of them if none has any. */
+    private static List<Integer> telling(RunView run, Step start) {
+        List<Integer> all = IntStream.range(0, run.fields().size()).boxed().toList();
+        List<Integer> set = all.stream()
+                .filter(i ->
+                        start.cells().stream().anyMatch(cell -> cell.changed().contains(i)))
+                .toList();
+        return set.isEmpty() ? all : set;
     }
 
     static Optional<String> output(RunView run, Cell cell) {

@@ -17,11 +17,16 @@ import java.util.Set;
  * so the marks there are the receiver's row of the heard-of matrix. Fates differ in shape, not only in colour.
  */
 public final class Diagram {
+    private static final String STYLE = Xml.resource("diagram.css");
+
     /** The style of {@link #inline} diagrams, light and dark. A page may override its variables {@code --run-*}. */
-    public static final String CSS = Xml.resource("diagram.css") + Xml.resource("pointing.css");
+    public static final String CSS = STYLE + Xml.resource("pointing.css");
 
     /** Arrows between more processes would hide each other, so the boxes say what arrived. */
     private static final int MOST_WITH_ARROWS = 9;
+
+    private static final int MOST_BOXES = 100_000;
+    private static final int MOST_PAIRS_WITH_TITLES = 10_000;
 
     private static final double CHARACTER = 7.25;
     private static final int LINE = 16;
@@ -46,6 +51,11 @@ public final class Diagram {
     private final int width;
 
     private Diagram(RunView run, Window window, boolean interactive) {
+        if (window.boxes() > MOST_BOXES) {
+            throw new IllegalArgumentException((window.lastStep() - window.firstStep() + 1) + " states of "
+                    + window.processes().size() + " processes are too many for a picture, which has at most "
+                    + MOST_BOXES + " boxes");
+        }
         this.run = run;
         this.window = window;
         this.interactive = interactive;
@@ -73,7 +83,11 @@ public final class Diagram {
         this.width = Math.max(gutter + shown.size() * (box + GAP), 440);
     }
 
-    /** A file that stands alone. */
+    /**
+     * A file that stands alone.
+     *
+     * @throws IllegalArgumentException if the window has more than 100,000 boxes
+     */
     public static String file(RunView run, Window window) {
         return new Diagram(run, window.within(run), false).drawn();
     }
@@ -82,9 +96,35 @@ public final class Diagram {
      * An element for a page that has {@link #CSS}; it has no ids. Each step is a group with {@code data-step}, which the
      * class {@code current} highlights. In it each box has {@code data-process}, and each pair of processes has
      * {@code data-from} and {@code data-to}, whether anything was sent or not.
+     *
+     * @throws IllegalArgumentException if the window has more than 100,000 boxes
      */
     public static String inline(RunView run, Window window) {
         return new Diagram(run, window.within(run), true).drawn();
+    }
+
+    /** One diagram cut into an element for each step, and one for its legend. */
+    record Strips(List<String> steps, String legend, int width) {}
+
+    static Strips strips(RunView run, Window window) {
+        long pairs = window.boxes() * window.processes().size();
+        Diagram diagram = new Diagram(run, window, pairs <= MOST_PAIRS_WITH_TITLES);
+        List<String> steps = new ArrayList<>();
+        for (int i = window.firstStep(); i <= window.lastStep(); i++) {
+            steps.add(diagram.strip(diagram.step(i, 0)));
+        }
+        return new Strips(steps, diagram.strip(diagram.legend(0)), diagram.width);
+    }
+
+    /** Takes what was drawn so far. The table beside it says the same to a screen reader. */
+    private String strip(int height) {
+        String strip = "<svg" + size(height) + " aria-hidden=\"true\">" + out + "</svg>";
+        out.setLength(0);
+        return strip;
+    }
+
+    private String size(int height) {
+        return " viewBox=\"0 0 " + width + " " + height + "\" width=\"" + width + "\" height=\"" + height + "\"";
     }
 
     private static int pixels(int characters) {
@@ -101,13 +141,9 @@ public final class Diagram {
                 + run.violation()
                         .map(it -> ", which breaks \"" + it.claim() + "\"")
                         .orElse("");
-        return "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"earshot-run\" viewBox=\"0 0 " + width + " " + height
-                + "\" width=\"" + width + "\" height=\"" + height + "\" role=\"img\" aria-label=\"" + Xml.escaped(title)
-                + "\">\n"
-                + (interactive
-                        ? ""
-                        : "<title>" + Xml.escaped(title) + "</title>\n<style>\n" + Xml.resource("diagram.css")
-                                + "</style>\n")
+        String head = interactive ? "" : "<title>" + Xml.escaped(title) + "</title>\n<style>\n" + STYLE + "</style>\n";
+        return "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"earshot-run\"" + size(height)
+                + " role=\"img\" aria-label=\"" + Xml.attribute(title) + "\">\n" + head
                 + "<rect class=\"paper\" width=\"100%\" height=\"100%\" rx=\"6\"/>\n" + out + "</svg>\n";
     }
 

@@ -43,7 +43,7 @@ record Labels(List<Line> sent, List<Line> state) {
         }
         Captions.altered(run, step, p).forEach(text -> state.add(new Line(text, "lie")));
         Captions.coins(cell).ifPresent(text -> state.add(new Line(text, "note")));
-        Captions.flowed(Captions.changes(run, cell), " ", width).forEach(text -> state.add(new Line(text, "")));
+        Captions.flowed(Captions.changes(run, step, cell), " ", width).forEach(text -> state.add(new Line(text, "")));
         List<Line> shown = atMost(state, MOST_IN_STATE);
         Captions.output(run, cell).ifPresent(text -> shown.add(new Line(text, "output")));
         Captions.thrown(cell).ifPresent(text -> shown.add(new Line(text, "bad")));

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,12 +69,13 @@ final class Recorder<P extends RoundProcess<?, ?>> {
     }
 
     /** Executes the rounds; to be called once. */
-    RunView view(Optional<Violation> violation) {
+    RunView view(Optional<Violation> violation, IntConsumer beginning) {
         List<Cell> start = cells(Collections.nCopies(run.n(), List.of()));
         List<Truth> atStart = truths.map(Truths::now).orElse(List.of());
         int phase = run.now().phase();
         steps.add(new Step(run.round(), "", phase, false, Optional.empty(), PidSet.empty(), List.of(), start, atStart));
         for (HeardOfSets heard : schedule.rounds()) {
+            beginning.accept(steps.size());
             if (!round(heard)) {
                 break;
             }

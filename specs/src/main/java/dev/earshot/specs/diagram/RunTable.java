@@ -179,7 +179,7 @@ public final class RunTable {
         return new Entry(
                 Captions.sent(run, cell).stream().map(sent -> "sends " + sent).toList(),
                 events,
-                Captions.changes(run, cell),
+                Captions.changes(run, step, cell),
                 results);
     }
 }

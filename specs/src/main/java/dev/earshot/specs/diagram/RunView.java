@@ -9,6 +9,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
  * All that is shown of a run, as text, taken from its execution in lock-step.
@@ -50,7 +51,18 @@ public record RunView(
      * @throws Lockstep.Unalterable if a message cannot be altered as the schedule says
      */
     public static <P extends RoundProcess<?, ?>> RunView execute(Protocol<P> protocol, Schedule schedule) {
-        return new Recorder<>(protocol, schedule, true).view(Optional.empty());
+        return execute(protocol, schedule, step -> {});
+    }
+
+    /**
+     * The same, for a caller that must know where the code hangs.
+     *
+     * @param beginning is told the index of each step before any of its code runs
+     */
+    public static <P extends RoundProcess<?, ?>> RunView execute(
+            Protocol<P> protocol, Schedule schedule, IntConsumer beginning) {
+        beginning.accept(0);
+        return new Recorder<>(protocol, schedule, true).view(Optional.empty(), beginning);
     }
 
     /** The run of a trace, without truths. It is executed again for its messages. */
@@ -78,7 +90,7 @@ public record RunView(
             Protocol<P> protocol, Trace trace, boolean truths) {
         try {
             Recorder<P> recorder = new Recorder<>(protocol, trace.schedule(), truths);
-            RunView view = recorder.view(trace.violation());
+            RunView view = recorder.view(trace.violation(), step -> {});
             return recorder.repeats(trace) ? Optional.of(view) : Optional.empty();
         } catch (ProtocolException | Lockstep.Unalterable e) {
             // a claim that the trace did not watch may be at fault

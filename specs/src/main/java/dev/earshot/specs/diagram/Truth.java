@@ -1,6 +1,7 @@
 package dev.earshot.specs.diagram;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProtocolException;
 import java.util.List;
 
 /**
@@ -10,9 +11,10 @@ import java.util.List;
  *     {@code reachable} or {@code termination}
  * @param witnesses the processes of which it is false, if any are to blame
  * @param detail what is false, or what was thrown; may be empty
- * @param place where it was stated, as {@code File.java:12}
+ * @param where the line that stated it
  */
-public record Truth(String name, String kind, Status status, List<Pid> witnesses, String detail, String place) {
+public record Truth(
+        String name, String kind, Status status, List<Pid> witnesses, String detail, StackTraceElement where) {
     static final String ASSUMPTION = "assumption";
     static final String REACHABLE = "reachable";
 
@@ -28,6 +30,11 @@ public record Truth(String name, String kind, Status status, List<Pid> witnesses
     /** Copies the list. */
     public Truth {
         witnesses = List.copyOf(witnesses);
+    }
+
+    /** Where it was stated, as {@code File.java:12}. */
+    public String place() {
+        return ProtocolException.place(where);
     }
 
     /** Whether something is wrong here. A reachable claim may be false in any one state. */

@@ -44,7 +44,7 @@ final class Truths<P extends RoundProcess<?, ?>> {
     /** For a round that led to no state. */
     List<Truth> unasked() {
         return last.stream()
-                .map(it -> new Truth(it.name(), it.kind(), Status.NOT_ASKED, List.of(), "", it.place()))
+                .map(it -> new Truth(it.name(), it.kind(), Status.NOT_ASKED, List.of(), "", it.where()))
                 .toList();
     }
 
@@ -82,7 +82,7 @@ final class Truths<P extends RoundProcess<?, ?>> {
 
     private record Row(String name, String kind, StackTraceElement where) {
         Truth is(Status status) {
-            return new Truth(name, kind, status, List.of(), "", ProtocolException.place(where));
+            return new Truth(name, kind, status, List.of(), "", where);
         }
 
         Truth condition(boolean asked, int round, BooleanSupplier value) {
@@ -98,7 +98,7 @@ final class Truths<P extends RoundProcess<?, ?>> {
                 return check.get().map(this::broken).orElseGet(() -> is(otherwise.get()));
             } catch (ProtocolException e) {
                 String thrown = Values.printable(Thrown.text(e.getCause() == null ? e : e.getCause()));
-                return new Truth(name, kind, Status.THREW, List.of(), thrown, ProtocolException.place(where));
+                return new Truth(name, kind, Status.THREW, List.of(), thrown, where);
             }
         }
 
@@ -113,7 +113,7 @@ final class Truths<P extends RoundProcess<?, ?>> {
                     Status.FALSE,
                     violation.witnesses().stream().distinct().toList(),
                     Values.printable(part + violation.falsePart()),
-                    ProtocolException.place(where));
+                    where);
         }
     }
 }

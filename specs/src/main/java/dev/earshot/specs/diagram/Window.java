@@ -14,6 +14,11 @@ public record Window(int firstStep, int lastStep, PidSet processes) {
         return new Window(0, run.last(), PidSet.all(run.n()));
     }
 
+    /** The number of processes times the number of steps. */
+    long boxes() {
+        return (lastStep - firstStep + 1L) * processes.size();
+    }
+
     /** The part that the run has, with at least one step and one process. */
     Window within(RunView run) {
         int first = Math.max(0, Math.min(firstStep, run.last()));

@@ -10,13 +10,14 @@ import java.util.Objects;
 final class Xml {
     private Xml() {}
 
-    /** Any text as the content of an element, or of an attribute in double quotes. */
+    /** Any text as the content of an element. */
     static String escaped(String text) {
-        return Values.printable(text)
-                .replace("&", "&amp;")
-                .replace("<", "&lt;")
-                .replace(">", "&gt;")
-                .replace("\"", "&quot;");
+        return Values.printable(text).replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    }
+
+    /** Any text as the value of an attribute in double quotes. */
+    static String attribute(String text) {
+        return escaped(text).replace("\"", "&quot;");
     }
 
     /** A style sheet or script of this package, with the same bytes however it was checked out. */

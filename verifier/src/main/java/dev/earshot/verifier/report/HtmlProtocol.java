@@ -7,19 +7,22 @@ import dev.earshot.verifier.Report.RoundReport;
 import dev.earshot.verifier.Verdict;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
-/** The section of one protocol. */
+/** The section of one protocol: why claims fail, the gravest first, then all claims. */
 final class HtmlProtocol {
     private final Markup page;
     private final Report report;
     private final Replays replays;
     private final String anchor;
+    private final Causes causes;
 
     HtmlProtocol(Markup page, Report report, Replays replays, String anchor) {
         this.page = page;
         this.report = report;
         this.replays = replays;
         this.anchor = anchor;
+        this.causes = Causes.of(report);
     }
 
     void write() {
@@ -34,10 +37,10 @@ final class HtmlProtocol {
         }
         page.close().line();
         refusals();
+        causes.causes().forEach(this::findings);
         if (!report.claims().isEmpty()) {
-            matrix();
+            claims();
         }
-        report.claims().forEach(this::findings);
         if (!report.notes().isEmpty()) {
             page.element("h3", "Notes").open("ul");
             report.notes().forEach(note -> page.element("li", note));
@@ -75,58 +78,42 @@ final class HtmlProtocol {
         }
     }
 
-    private void matrix() {
-        List<VerdictKind> shown = HtmlReport.shown(report.claims());
-        page.open(
-                        "div",
-                        "class",
-                        "scroll",
-                        "tabindex",
-                        "0",
-                        "role",
-                        "region",
-                        "aria-label",
-                        "Claims of " + report.protocol())
-                .open("table", "class", "matrix")
+    private void claims() {
+        String label = "Claims of " + report.protocol();
+        page.open("div", "class", "scroll", "tabindex", "0", "role", "region", "aria-label", label)
+                .open("table", "class", "claims")
                 .open("thead")
                 .open("tr");
-        page.element("th", "Claim", "scope", "col");
-        shown.forEach(outcome -> page.element("th", outcome.title(), "scope", "col", "class", "cell"));
+        page.element("th", "Verdict", "scope", "col").element("th", "Claim", "scope", "col");
         page.close().close().line();
         page.open("tbody").line();
-        for (int i = 0; i < report.claims().size(); i++) {
-            row(i, report.claims().get(i), shown);
-        }
+        causes.claims().forEach(this::row);
         page.close().close().close().line();
     }
 
-    private void row(int index, ClaimReport claim, List<VerdictKind> shown) {
+    private void row(ClaimReport claim) {
         VerdictKind outcome = VerdictKind.of(claim.verdict());
-        page.open("tr").open("th", "scope", "row");
+        Optional<Causes.Consequence> consequence = causes.consequence(claim);
+        page.open("tr").open("td").element("span", outcome.title(), "class", "badge " + HtmlReport.css(outcome));
+        page.element("span", HtmlReport.reach(claim.verdict()), "class", "where")
+                .close();
+        page.open("th", "scope", "row");
         if (outcome.isGood()) {
             page.element("span", claim.name(), "class", "name");
         } else {
-            page.element("a", claim.name(), "class", "name", "href", "#" + anchor(index));
+            String cause = anchor(consequence.map(Causes.Consequence::cause).orElse(claim));
+            page.element("a", claim.name(), "class", "name", "href", "#" + cause);
         }
         page.element("span", claim.kind() + " · " + claim.where(), "class", "where");
         if (!claim.holdsIf().isEmpty()) {
             page.element("span", "if " + claim.holdsIf(), "class", "condition");
         }
-        page.close();
-        for (VerdictKind column : shown) {
-            page.open("td", "class", "cell");
-            if (column == outcome) {
-                page.open("span", "class", "badge " + HtmlReport.css(outcome));
-                page.element("span", outcome.id().replace('_', ' ') + " ", "class", "outcome");
-                page.text(HtmlReport.reach(claim.verdict())).close();
-            }
-            page.close();
-        }
-        page.close().line();
+        consequence.ifPresent(it -> page.element("span", it.reason(), "class", "condition"));
+        page.close().close().line();
     }
 
-    private String anchor(int claim) {
-        return anchor + "-claim-" + (claim + 1);
+    private String anchor(ClaimReport claim) {
+        return anchor + "-claim-" + (report.claims().indexOf(claim) + 1);
     }
 
     private void findings(ClaimReport claim) {
@@ -134,8 +121,8 @@ final class HtmlProtocol {
         for (int i = 0; i < findings.size(); i++) {
             Explanation.Finding finding = findings.get(i);
             VerdictKind outcome = VerdictKind.of(finding.verdict());
-            String id = anchor(report.claims().indexOf(claim));
-            page.open("article", "class", "finding " + HtmlReport.css(outcome), "id", i == 0 ? id : id + "-" + (i + 1))
+            String id = anchor(claim) + (i == 0 ? "" : "-" + (i + 1));
+            page.open("article", "class", "finding " + HtmlReport.css(outcome), "id", id)
                     .line();
             page.open("h3").element("span", outcome.title(), "class", "badge " + HtmlReport.css(outcome));
             page.text(" " + finding.name()).close();
@@ -148,10 +135,9 @@ final class HtmlProtocol {
                             .element("code", part.where().toString())
                             .close()
                             .line());
-            Explanation.hint(finding.verdict())
-                    .ifPresent(hint -> page.element("p", "Hint: " + hint + ".").line());
+            advice(finding.verdict());
             VerdictKind.trace(finding.verdict())
-                    .ifPresent(trace -> new HtmlTrace(page, trace, rounds(), finding.claim()).write());
+                    .ifPresent(trace -> Page.run(page, trace, rounds(), finding.claim(), id + "-run"));
             finding.replay()
                     .ifPresent(command -> page.open("p", "class", "replay")
                             .text("Run it again: ")
@@ -159,6 +145,20 @@ final class HtmlProtocol {
                             .close()
                             .line());
             page.close().line();
+        }
+    }
+
+    private void advice(Verdict verdict) {
+        verdict.diagnosis().ifPresent(it -> code(it.lines()));
+        Explanation.hint(verdict)
+                .ifPresent(hint -> page.element("p", "Next: " + hint + ".").line());
+        verdict.diagnosis().ifPresent(it -> code(it.paste()));
+    }
+
+    private void code(List<String> lines) {
+        if (!lines.isEmpty()) {
+            page.element("pre", String.join("\n", lines), "class", "advice", "tabindex", "0")
+                    .line();
         }
     }
 
@@ -185,7 +185,7 @@ final class HtmlProtocol {
         for (ClaimReport claim : report.claims()) {
             if (claim.verdict() instanceof Verdict.Witnessed witnessed) {
                 details("Reached: " + claim.name());
-                new HtmlTrace(page, witnessed.trace(), rounds(), claim.name()).write();
+                Page.run(page, witnessed.trace(), rounds(), claim.name(), anchor(claim) + "-run");
                 replays.command(claim.verdict())
                         .ifPresent(command -> page.open("p", "class", "replay")
                                 .text("Run it again: ")

@@ -4,16 +4,28 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.IntStream;
 
 /** One page for all protocols: what holds at a glance, then each protocol. It needs neither network nor scripts. */
 final class HtmlReport {
     private final Markup page = new Markup();
     private final Reports reports;
 
+    /** The indices of the protocols: the refuted ones, the others that do not hold, the rest. */
+    private final List<Integer> order;
+
     private HtmlReport(Reports reports) {
         this.reports = reports;
+        this.order = IntStream.range(0, reports.all().size())
+                .boxed()
+                .sorted(Comparator.comparingInt(i -> rank(reports.all().get(i))))
+                .toList();
+    }
+
+    private static int rank(Report report) {
+        return Reports.count(report.claims(), VerdictKind.REFUTED) > 0 ? 0 : report.exitCode() != 0 ? 1 : 2;
     }
 
     static String render(Reports reports) {
@@ -25,7 +37,7 @@ final class HtmlReport {
         if (reports.all().size() > 1) {
             overview();
         }
-        for (int i = 0; i < reports.all().size(); i++) {
+        for (int i : order) {
             new HtmlProtocol(page, reports.all().get(i), reports.replays(), anchor(i)).write();
         }
         legend();
@@ -105,7 +117,7 @@ final class HtmlReport {
                 .close()
                 .line();
         page.open("tbody").line();
-        for (int i = 0; i < reports.all().size(); i++) {
+        for (int i : order) {
             Report report = reports.all().get(i);
             page.open("tr").open("th", "scope", "row");
             boolean holds = report.exitCode() == 0;
@@ -154,12 +166,11 @@ final class HtmlReport {
         page.close().line();
     }
 
-    private static final Set<VerdictKind> RARE = Set.of(VerdictKind.VACUOUS, VerdictKind.GIVEN);
-
-    /** The outcomes that need a column: the usual ones, and what occurs besides. */
-    static List<VerdictKind> shown(List<ClaimReport> claims) {
+    /** The outcomes that need a column: those that occur, and at least one. */
+    private static List<VerdictKind> shown(List<ClaimReport> claims) {
         return VerdictKind.byStrength().stream()
-                .filter(outcome -> !RARE.contains(outcome) || Reports.count(claims, outcome) > 0)
+                .filter(outcome ->
+                        claims.isEmpty() ? outcome == VerdictKind.PROVED : Reports.count(claims, outcome) > 0)
                 .toList();
     }
 
@@ -171,7 +182,7 @@ final class HtmlReport {
         return "protocol-" + (index + 1);
     }
 
-    /** What stands in the matrix: how far a verdict reaches. */
+    /** How far a verdict reaches. */
     static String reach(Verdict verdict) {
         if (verdict instanceof Verdict.Proved proved) {
             return proved.reach();

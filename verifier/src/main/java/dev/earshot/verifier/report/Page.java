@@ -1,6 +1,10 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.diagram.RunPage;
+import dev.earshot.specs.diagram.RunView;
+import dev.earshot.specs.diagram.Window;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
 import java.util.Locale;
@@ -13,9 +17,13 @@ import java.util.Locale;
  */
 @Internal
 public final class Page {
+    /** Of one run: processes times rounds. */
+    private static final int MOST_BOXES = 2_000;
+
     private final String title;
     private final Markup body = new Markup();
     private boolean scripted;
+    private int runs;
 
     private Page(String title) {
         this.title = title;
@@ -103,7 +111,7 @@ public final class Page {
     }
 
     /**
-     * Adds a run as a grid of rounds by processes.
+     * Adds a run as a diagram to step through.
      *
      * @param what the claim that it breaks or reaches, or what it shows
      * @param rounds the names of the rounds of a phase, in order; empty for none
@@ -111,9 +119,29 @@ public final class Page {
     public Page run(String what, Trace trace, List<String> rounds) {
         String kind = trace.violation().isPresent() ? "finding refuted" : "finding";
         body.open("article", "class", kind).element("h3", what).line();
-        new HtmlTrace(body, trace, rounds, what).write();
+        run(body, trace, rounds, what, "run-" + ++runs);
         body.close().line();
         return this;
+    }
+
+    /**
+     * Writes what is false in a run, and the run; of a long one, its end.
+     *
+     * @param id unique on the page
+     */
+    static void run(Markup page, Trace trace, List<String> rounds, String claim, String id) {
+        trace.violation().ifPresent(violation -> {
+            page.open("p", "class", "false-part").text(Explanation.falsePart(claim, violation));
+            if (!violation.place().isEmpty()) {
+                page.text(" ").element("code", violation.place());
+            }
+            page.close().line();
+        });
+        page.element("p", Explanation.size(trace) + ", executed", "class", "muted")
+                .line();
+        RunView run = RunView.withTruths(trace, rounds);
+        int shown = Math.max(1, MOST_BOXES / run.n());
+        page.raw(RunPage.fragment(run, new Window(run.last() - shown, run.last(), PidSet.all(run.n())), id));
     }
 
     /** Adds a graph of states and transitions, in which a state can be selected and inspected. */
@@ -146,9 +174,12 @@ public final class Page {
         page.open("meta", "http-equiv", "Content-Security-Policy", "content", policy);
         page.line().open("link", "rel", "icon", "href", "data:,").line();
         page.element("title", title).line();
-        page.open("style").raw(Reports.resource("report.css")).close().line();
+        page.open("style")
+                .raw(Reports.resource("report.css"))
+                .raw(RunPage.CSS)
+                .close()
+                .line();
         page.close().line().open("body").line();
-        page.raw(HtmlTrace.DEFINITIONS).line();
         page.open("main").line().raw(body.toString()).close().line();
         if (scripted) {
             page.open("script").raw(HtmlGraph.SCRIPT).close().line();

@@ -48,10 +48,9 @@ class HtmlReportTest {
     @Test
     void a_run_shows_what_each_process_heard_and_changed() {
         assertThat(PAGE)
-                .contains("<span class=\"unseen\">heard {0,2}</span>")
-                .contains("<li class=\"changed\">x <s>1</s> → <b>0</b></li>")
-                .contains("<div class=\"state blamed\"><span class=\"unseen\">breaks the claim</span>")
-                .contains("<span class=\"where\">Vote</span>");
+                .contains("<mark>1 → <b>0</b></mark>", "<td>1 to all</td><td>p0 p2</td><td>got p0 p2; lost p1</td>")
+                .contains("class=\"box blamed\"", "✗ breaks \"agreement\" at p0 p1")
+                .contains(">1 Vote</text>");
     }
 
     @Test
@@ -59,11 +58,22 @@ class HtmlReportTest {
         String page = Reports.of(List.of(Samples.failing())).render(Format.HTML);
         long heard = 2 * (2 + 2) + 2;
 
-        assertThat(Pattern.compile("<path class=\"(own|message)\"")
-                        .matcher(page)
-                        .results())
+        assertThat(Pattern.compile("class=\"pair delivered\"").matcher(page).results())
                 .as("the step, then two rounds that begin alike")
                 .hasSize((int) heard);
+    }
+
+    @Test
+    void a_refutation_comes_before_lesser_findings_and_before_the_table_of_claims() {
+        String page = Reports.of(List.of(Samples.holding(), Samples.failing())).render(Format.HTML);
+
+        assertThat(Pattern.compile("<(?:article|table) class=\"([^\"]*)\"")
+                        .matcher(page)
+                        .results()
+                        .map(match -> match.group(1)))
+                .startsWith("overview", "finding refuted")
+                .containsSubsequence("finding not-inductive", "claims", "claims");
+        assertThat(page).doesNotContain("<td class=\"cell\"></td>", " is number ");
     }
 
     @Test
@@ -75,11 +85,11 @@ class HtmlReportTest {
 
     @Test
     void many_processes_are_shown_by_their_sets_alone() {
-        Report crowd = Samples.reached(Samples.crowd(8));
+        Report crowd = Samples.reached(Samples.crowd(10));
 
         String page = Reports.of(List.of(crowd)).render(Format.HTML);
 
-        assertThat(page).doesNotContain("<path class").contains("heard {0,1,2,3,4,5,6,7}");
+        assertThat(page).doesNotContain("class=\"pair").contains(">got all</text>");
     }
 
     @Test
@@ -88,6 +98,6 @@ class HtmlReportTest {
 
         String page = Reports.of(List.of(thrown)).render(Format.HTML);
 
-        assertThat(page).contains("Vote.update of p0 in round 1 threw X: it").containsOnlyOnce("breaks the claim");
+        assertThat(page).contains("Vote.update of p0 in round 1 threw X: it").containsOnlyOnce("class=\"box blamed\"");
     }
 }

@@ -69,7 +69,7 @@ class PageTest {
                 .startsWith("<!DOCTYPE html>\n")
                 .contains("<h1>Exploration of &lt;HalfRule&gt;</h1>", "<p>n &lt; 4</p>", "a\n  b &amp; c</pre>")
                 .contains("<td class=\"words\">init</td><td class=\"number\">4</td>")
-                .contains("<article class=\"finding refuted\"><h3>agreement</h3>", "<span class=\"where\">Vote</span>")
+                .contains("<article class=\"finding refuted\"><h3>agreement</h3>", ">1 Vote</text>")
                 .doesNotContain("http://", "https://", "<script")
                 .endsWith("</html>\n");
     }
@@ -100,7 +100,7 @@ class PageTest {
         Trace trace = new Trace(plain.schedule(), plain.fields(), touchy, plain.violation());
 
         assertThat(Page.titled("it").run("agreement", trace, List.of("Vote")).html())
-                .contains("Touchy[value=");
+                .contains("x=(value=1)", "heard of");
     }
 
     @Test
