@@ -6,6 +6,7 @@ import dev.earshot.cli.console.Folders;
 import dev.earshot.specs.loading.CompiledProtocols;
 import dev.earshot.specs.loading.CompiledProtocols.Found;
 import dev.earshot.verifier.launch.Launcher;
+import dev.earshot.verifier.report.Reports;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.PrintStream;
@@ -165,15 +166,28 @@ public final class VerifyMojo extends AbstractMojo {
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         ByteArrayOutputStream problems = new ByteArrayOutputStream();
         int code = Shell.run(console(answer, problems), arguments.toArray(String[]::new));
-        text(answer).lines().forEach(getLog()::info);
+        Printed printed = Printed.of(text(answer));
+        printed.passing().forEach(getLog()::info);
+        // as errors, so that a quiet build shows them
+        printed.failing().forEach(getLog()::error);
+        printed.result().forEach(getLog()::info);
         text(problems).lines().forEach(code == 0 ? getLog()::warn : getLog()::error);
+        printed.failures().forEach(line -> getLog().error(Reports.FAILED + line));
+        if (code == 0) {
+            return;
+        }
+        if (printed.failures().isEmpty()) {
+            throw new MojoExecutionException(
+                    "nothing was verified: " + text(problems).strip());
+        }
+        int others = printed.failures().size() - 1;
+        String cause = printed.failures().get(0)
+                + (others == 0 ? "" : others == 1 ? "; 1 more protocol fails" : "; " + others + " more protocols fail")
+                + "; see above and in " + out;
         switch (code) {
-            case 0 -> {}
-            case 1 -> throw new MojoFailureException("a claim is refuted by an executed run; see above and in " + out);
-            case 2 -> throw new MojoFailureException("a claim is not decided; see above and in " + out);
-            default ->
-                throw new MojoExecutionException(
-                        "nothing was verified: " + text(problems).strip());
+            case 1 -> throw new MojoFailureException("a claim is refuted by an executed run: " + cause);
+            case 2 -> throw new MojoFailureException("a claim is not decided: " + cause);
+            default -> throw new MojoExecutionException(cause);
         }
     }
 

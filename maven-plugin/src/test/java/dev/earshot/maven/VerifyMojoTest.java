@@ -90,13 +90,22 @@ class VerifyMojoTest {
 
         assertThatThrownBy(mojo::execute)
                 .isInstanceOf(MojoFailureException.class)
-                .hasMessageStartingWith("a claim is refuted by an executed run");
+                .hasMessageStartingWith(
+                        "a claim is refuted by an executed run: MajorityVote.agreement (MajorityVote.java:52) is REFUTED n=3");
+        assertThat(log).hasSizeLessThan(60).last().asString().startsWith("error: FAILED  MajorityVote.agreement ");
         assertThat(log)
-                .contains("info:   replay:  " + script + " replay "
+                .contains("error:   replay:  " + script + " replay "
                         + project.resolve("out/verify-MajorityVote-agreement.itf.json") + " --classpath "
                         + project.resolve("classes"));
         assertThat(project.resolve("out/verify-MajorityVote-agreement.itf.json"))
                 .isNotEmptyFile();
+    }
+
+    @Test
+    void code_that_cannot_be_read_fails_the_build_with_its_line() throws Exception {
+        assertThatThrownBy(mojo("Unreadable")::execute)
+                .isInstanceOf(MojoExecutionException.class)
+                .hasMessageStartingWith("Unreadable cannot be read: Unreadable.java:");
     }
 
     @Test
@@ -220,6 +229,11 @@ class VerifyMojoTest {
             @Override
             public void warn(CharSequence line) {
                 log.add("warn: " + line);
+            }
+
+            @Override
+            public void error(CharSequence line) {
+                log.add("error: " + line);
             }
         });
         mojo.format = "html";

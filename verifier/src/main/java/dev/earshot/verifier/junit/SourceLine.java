@@ -33,6 +33,15 @@ final class SourceLine {
         return uri("classpath", "/" + file, line);
     }
 
+    /** The line as a frame of a stack trace, which IDEs link. */
+    static StackTraceElement frame(Place place) {
+        return new StackTraceElement(
+                place.className(),
+                "claim",
+                place.file().isEmpty() ? null : place.file(),
+                place.line() > 0 ? place.line() : -1);
+    }
+
     private static URI uri(String scheme, String path, String query) {
         try {
             return new URI(scheme, null, path, query, null);

@@ -3,14 +3,10 @@ package dev.earshot.verifier.junit;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
-import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
-import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.report.Causes;
 import dev.earshot.verifier.report.Replays;
-import dev.earshot.verifier.report.Reports;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,13 +51,13 @@ public final class Verification {
      */
     public Verification assertProved() {
         assertReadable();
-        List<ClaimReport> open = report.claims().stream()
-                .filter(claim -> !claim.verdict().isGood())
-                .toList();
-        if (!open.isEmpty()) {
-            throw new AssertionError(open.size() + " of " + report.claims().size() + " claims of " + report.protocol()
-                    + " are not proved\n\n"
-                    + open.stream().map(this::explain).collect(Collectors.joining("\n")));
+        Causes causes = Causes.of(report);
+        if (!causes.causes().isEmpty()) {
+            int open = causes.causes().size() + causes.consequences().size();
+            throw failure(
+                    open + " of " + report.claims().size() + " claims of " + report.protocol() + " are not proved\n"
+                            + causes.text(replays).stripTrailing(),
+                    causes.causes().get(0));
         }
         return this;
     }
@@ -98,9 +94,11 @@ public final class Verification {
         assertReadable();
         ClaimReport claim = named(expectation.claim());
         if (!expectation.isMetBy(claim.verdict())) {
-            throw new AssertionError("expected of " + title(claim) + ": " + expectation + "; found: "
-                    + claim.verdict().strength()
-                    + (claim.verdict().isGood() ? "" : "\n\n" + explain(claim)));
+            throw failure(
+                    "expected of " + title(claim) + ": " + expectation + "; found: "
+                            + claim.verdict().strength()
+                            + (claim.verdict().isGood() ? "" : "\n\n" + explain(claim)),
+                    claim);
         }
         return this;
     }
@@ -118,26 +116,31 @@ public final class Verification {
 
     private void assertGood(ClaimReport claim) {
         if (!claim.verdict().isGood()) {
-            throw new AssertionError(
-                    title(claim) + " is not proved: " + claim.verdict().strength() + "\n\n" + explain(claim));
+            throw failure(
+                    title(claim) + " is not proved: " + claim.verdict().strength() + "\n\n" + explain(claim), claim);
         }
     }
 
-    private void assertGood(ClaimReport claim, ObligationReport obligation) {
-        Verdict verdict = obligation.verdict();
-        if (!verdict.isGood()) {
-            throw new AssertionError(title(claim) + ": obligation \"" + obligation.name() + "\" at "
-                    + obligation.where() + " is not met: " + verdict.strength() + "\n\n"
-                    + Reports.explain(report, claim, obligation, replays));
-        }
+    /** A failure whose stack trace is the line of the claim, and the line that made the assertion. */
+    private static AssertionError failure(String message, ClaimReport claim) {
+        AssertionError failure = new AssertionError(message);
+        Stream<StackTraceElement> caller = Stream.of(failure.getStackTrace())
+                .filter(frame -> !frame.getClassName().equals(Verification.class.getName()))
+                .limit(1);
+        failure.setStackTrace(Stream.concat(Stream.of(SourceLine.frame(Causes.where(claim))), caller)
+                .toArray(StackTraceElement[]::new));
+        return failure;
     }
 
     private String title(ClaimReport claim) {
-        return report.protocol() + "." + claim.name() + " (" + claim.where() + ")";
+        return report.protocol() + "." + claim.name() + " (" + Causes.where(claim) + ")";
     }
 
+    /** Why the claim does not hold: of a consequence, that is its cause. */
     private String explain(ClaimReport claim) {
-        return Reports.explain(report, claim, replays);
+        Causes causes = Causes.of(report);
+        return causes.explanation(
+                causes.consequence(claim).map(Causes.Consequence::cause).orElse(claim), replays);
     }
 
     private ClaimReport named(String name) {
@@ -155,6 +158,9 @@ public final class Verification {
      * A test for each claim and each of its obligations, for a {@code @TestFactory}. Every claim must be proved, or
      * reached, except those that are expected to fail; for such a claim only the verdict is tested.
      *
+     * <p>The causes of a failure come first. Once one of these tests has failed, those of open obligations, and of claims
+     * that fail only because of another, are skipped with the reason.
+     *
      * @throws IllegalArgumentException if an expectation names a claim that the protocol does not state, or two name
      *     the same claim
      */
@@ -164,24 +170,9 @@ public final class Verification {
                     .map(Refusal::where)
                     .findFirst()
                     .orElse(new Place(report.className(), "", 0));
-            return Stream.of(test(report.protocol() + " can be verified", place, this::assertReadable));
+            return Stream.of(ClaimTests.test(report.protocol() + " can be verified", place, this::assertReadable));
         }
-        Map<String, Expectation> expected = byClaim(expectations);
-        List<DynamicTest> tests = new ArrayList<>();
-        for (ClaimReport claim : report.claims()) {
-            String name = report.protocol() + "." + claim.name();
-            Expectation failure = expected.get(claim.name());
-            if (failure != null) {
-                tests.add(test(name + ": " + failure, claim.where(), () -> assertExpected(failure)));
-                continue;
-            }
-            tests.add(test(name, claim.where(), () -> assertGood(claim)));
-            for (ObligationReport obligation : claim.obligations()) {
-                tests.add(
-                        test(name + ": " + obligation.name(), obligation.where(), () -> assertGood(claim, obligation)));
-            }
-        }
-        return tests.stream();
+        return new ClaimTests(report, replays, byClaim(expectations)).all(this::assertExpected).stream();
     }
 
     private Map<String, Expectation> byClaim(Expectation... expectations) {
@@ -195,10 +186,5 @@ public final class Verification {
             }
         }
         return expected;
-    }
-
-    /** A test with the protocol in its name: Surefire takes tests of the same class and name for repetitions. */
-    private static DynamicTest test(String name, Place place, Runnable check) {
-        return DynamicTest.dynamicTest(name, SourceLine.of(place), check::run);
     }
 }

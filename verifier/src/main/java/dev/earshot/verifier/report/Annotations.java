@@ -3,14 +3,19 @@ package dev.earshot.verifier.report;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.report.Causes.Consequence;
+import java.util.List;
 
-/** Workflow commands of GitHub Actions; {@code ::error} for what is wrong, {@code ::warning} for what is undecided. */
+/**
+ * Workflow commands of GitHub Actions: {@code ::error} for what is wrong, {@code ::warning} for what is undecided, and
+ * {@code ::notice} for the claims that fail only because of these.
+ */
 final class Annotations {
     private Annotations() {}
 
     static String render(Reports reports) {
         StringBuilder lines = new StringBuilder();
-        for (Report report : reports.all()) {
+        for (Report report : reports.worstFirst()) {
             report.refusals()
                     .forEach(refusal -> lines.append(command(
                             "error",
@@ -27,16 +32,24 @@ final class Annotations {
                         report.protocol() + " claims nothing",
                         TextReport.nothingClaimed(report)));
             }
-            for (ClaimReport claim : report.claims()) {
-                if (!claim.verdict().isGood()) {
-                    lines.append(command(
-                            level(VerdictKind.of(claim.verdict())),
-                            reports.sources(),
-                            reports.sources().shown(claim.where(), report),
-                            report.protocol() + "." + claim.name() + ": "
-                                    + claim.verdict().strength(),
-                            Explanation.of(report, claim, reports.replays())));
-                }
+            Causes causes = Causes.of(report);
+            for (ClaimReport claim : causes.causes()) {
+                lines.append(command(
+                        level(VerdictKind.of(claim.verdict())),
+                        reports.sources(),
+                        reports.sources().shown(Causes.where(claim), report),
+                        report.protocol() + "." + claim.name() + ": "
+                                + claim.verdict().strength(),
+                        causes.explanation(claim, reports.replays())));
+            }
+            for (List<Consequence> group : causes.groups()) {
+                ClaimReport cause = group.get(0).cause();
+                lines.append(command(
+                        "notice",
+                        reports.sources(),
+                        reports.sources().shown(Causes.where(cause), report),
+                        report.protocol() + ": not proved because of \"" + cause.name() + "\"",
+                        Explanation.line(group)));
             }
         }
         return lines.toString();

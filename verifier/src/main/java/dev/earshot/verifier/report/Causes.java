@@ -75,7 +75,7 @@ public final class Causes {
     private static int rank(ClaimReport claim) {
         Verdict verdict = claim.verdict();
         if (verdict instanceof Verdict.Refuted) {
-            return claim.kind().equals("invariant") ? 1 : 0;
+            return Explanation.isAuxiliary(claim) ? 1 : 0;
         }
         if (verdict instanceof Verdict.Vacuous) {
             return 2;
@@ -84,9 +84,12 @@ public final class Causes {
             return 3;
         }
         if (verdict instanceof Verdict.Given) {
-            return 6;
+            return 7;
         }
-        return bareReason(claim).isPresent() ? 5 : 4;
+        if (bareReason(claim).isEmpty()) {
+            return 4;
+        }
+        return Explanation.isAuxiliary(claim) ? 6 : 5;
     }
 
     private static boolean follows(ClaimReport claim, ClaimReport cause) {
@@ -98,7 +101,7 @@ public final class Causes {
                 && PREMISES.contains(cause.kind())) {
             return true;
         }
-        return rank(claim) == rank(cause)
+        return VerdictKind.of(claim.verdict()) == VerdictKind.of(cause.verdict())
                 && bareReason(claim).isPresent()
                 && bareReason(claim).equals(bareReason(cause));
     }
@@ -114,6 +117,7 @@ public final class Causes {
         return claim.verdict() instanceof Verdict.Unknown unknown
                         && unknown.leaf().isBlank()
                         && unknown.hint().isBlank()
+                        && unknown.diagnosis().isEmpty()
                 ? Optional.of(unknown.why())
                 : Optional.empty();
     }
@@ -178,8 +182,14 @@ public final class Causes {
         return Explanation.line(report, claim, replays);
     }
 
-    /** All causes as text: the first ones explained, the others in a line each. Empty if all holds. */
+    /** The {@link #explanations}, then a line for each group of consequences. Empty if all holds. */
     public String text(Replays replays) {
+        return explanations(replays)
+                + groups().stream().map(group -> Explanation.line(group) + "\n").collect(Collectors.joining());
+    }
+
+    /** All causes: the first ones explained, the others in a line each. */
+    String explanations(Replays replays) {
         List<ClaimReport> explained = explained();
         List<String> blocks = new ArrayList<>();
         explained.forEach(cause -> blocks.add(explanation(cause, replays)));

@@ -1,8 +1,6 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.specs.ProcessHost.Coins;
-import dev.earshot.specs.lockstep.RecordedCoins;
-import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Place;
@@ -17,15 +15,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Why something does not hold, as text: the executed run as a table, or what is missing for a proof. */
 final class Explanation {
     /** How many open obligations, and how many claims of a group, are named. */
     private static final int NAMED = 3;
 
-    /** The kinds of claim that mostly serve the proofs of others. */
-    private static final Set<String> AUXILIARY = Set.of("invariant", "definedness");
+    private static final Set<String> AUXILIARY = Set.of("invariant", "lemma", "definedness");
 
     private Explanation() {}
 
@@ -132,12 +128,17 @@ final class Explanation {
     static String names(List<Causes.Consequence> group) {
         String named = group.stream()
                 .map(Causes.Consequence::claim)
-                .sorted(Comparator.comparing(claim -> AUXILIARY.contains(claim.kind())))
+                .sorted(Comparator.comparing(Explanation::isAuxiliary))
                 .limit(NAMED)
                 .map(claim -> "\"" + claim.name() + "\"")
                 .collect(Collectors.joining(", "));
         return Columns.count(group.size(), "claim") + ": " + named
                 + (group.size() > NAMED ? " and " + (group.size() - NAMED) + " more" : "");
+    }
+
+    /** Whether its kind mostly serves the proofs of other claims. */
+    static boolean isAuxiliary(ClaimReport claim) {
+        return AUXILIARY.contains(claim.kind());
     }
 
     /** A group of consequences in one line. */
@@ -241,8 +242,7 @@ final class Explanation {
                                 .filter(place -> !place.isEmpty())
                                 .orElse(finding.where().toString()));
         VerdictKind.parts(finding.verdict()).forEach(part -> indent(text, part(part) + "   " + part.where()));
-        choices(trace.schedule()).forEach(line -> indent(text, line));
-        text.append(trace.table());
+        text.append(RunTable.of(trace));
     }
 
     /** What may help, such as an invariant that is missing, if that is plain. */
@@ -279,28 +279,6 @@ final class Explanation {
                 .append(rounds)
                 .append(rounds == 1 ? " round" : " rounds")
                 .toString();
-    }
-
-    /** The choices of a run besides its heard-of sets, one in each line. */
-    static List<String> choices(Schedule schedule) {
-        List<String> lines = new ArrayList<>();
-        if (!schedule.coordinators().isEmpty()) {
-            lines.add("coordinators: "
-                    + IntStream.range(0, schedule.coordinators().size())
-                            .mapToObj(k -> schedule.coordinators().get(k) + " is number " + k)
-                            .collect(Collectors.joining(", ")));
-        }
-        if (!schedule.coins().isEmpty()) {
-            lines.add(
-                    "coins: " + schedule.coins().stream().map(Explanation::toss).collect(Collectors.joining(", ")));
-        }
-        return lines;
-    }
-
-    /** A coin toss, the round counted from 1 as in the table. */
-    private static String toss(RecordedCoins.Toss toss) {
-        return toss.process() + " " + toss.outcome()
-                + (toss.round() == Coins.INIT ? " in init" : " in round " + (toss.round() + 1));
     }
 
     private static void indent(StringBuilder text, String lines) {

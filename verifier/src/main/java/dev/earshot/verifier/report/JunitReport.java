@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Verifications as tests. A refuted claim is a failure; whatever else is not proved or reached is an error, so that
- * nothing undecided passes.
+ * Verifications as tests, the causes of a failure first. A refuted claim is a failure, and any other cause an error, so
+ * that nothing undecided passes. A claim that fails only because of one of these is skipped.
  */
 final class JunitReport {
     private JunitReport() {}
 
     static String render(Reports reports) {
-        return TestSuite.xml(reports.all().stream()
+        return TestSuite.xml(reports.worstFirst().stream()
                 .map(report -> suite(report, reports.replays()))
                 .toList());
     }
@@ -27,7 +27,8 @@ final class JunitReport {
     private static TestSuite suite(Report report, Replays replays) {
         List<Case> cases = new ArrayList<>();
         unread(report).ifPresent(cases::add);
-        report.claims().forEach(claim -> cases.add(test(report, claim, replays)));
+        Causes causes = Causes.of(report);
+        causes.claims().forEach(claim -> cases.add(test(report, causes, claim, replays)));
         return new TestSuite(report.className(), report.time(), report.environment(), cases);
     }
 
@@ -49,15 +50,21 @@ final class JunitReport {
         return new Case(name, Duration.ZERO, Optional.of(problem), "");
     }
 
-    private static Case test(Report report, ClaimReport claim, Replays replays) {
+    private static Problem problem(Report report, Causes causes, ClaimReport claim, Replays replays) {
         VerdictKind outcome = VerdictKind.of(claim.verdict());
-        Optional<Problem> problem = outcome.isGood()
-                ? Optional.empty()
-                : Optional.of(new Problem(
+        String message = claim.verdict().strength() + " (" + Causes.where(claim) + ")";
+        return causes.consequence(claim)
+                .map(consequence -> new Problem(Kind.SKIPPED, outcome.id(), message, consequence.reason()))
+                .orElseGet(() -> new Problem(
                         outcome == VerdictKind.REFUTED ? Kind.FAILURE : Kind.ERROR,
                         outcome.id(),
-                        claim.verdict().strength() + " (" + claim.where() + ")",
+                        message,
                         Explanation.of(report, claim, replays)));
+    }
+
+    private static Case test(Report report, Causes causes, ClaimReport claim, Replays replays) {
+        Optional<Problem> problem =
+                claim.verdict().isGood() ? Optional.empty() : Optional.of(problem(report, causes, claim, replays));
         String conditions = claim.holdsIf().isEmpty() ? "" : ", if " + claim.holdsIf();
         String output = claim.verdict().strength() + "   " + claim.kind() + "   " + claim.where() + conditions + "\n"
                 + TextReport.obligations(claim) + "\n";

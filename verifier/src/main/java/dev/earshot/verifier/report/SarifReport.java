@@ -9,6 +9,7 @@ import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.RoundReport;
+import dev.earshot.verifier.report.Causes.Consequence;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -21,9 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * SARIF 2.1.0: one result for each claim that is not proved or reached and for each refusal. Claims that hold are not
- * results, since viewers show every result as a problem. Each is a notification, with the conditions under which it
- * holds.
+ * SARIF 2.1.0: one result for each refusal and each cause of a failure, then one for each group of consequences. Claims
+ * that hold are not results, since viewers show every result as a problem. They are notifications, with the conditions
+ * under which they hold, and so is each consequence.
  *
  * <p>Source: OASIS, "Static Analysis Results Interchange Format (SARIF) Version 2.1.0", 2020.
  */
@@ -44,7 +45,7 @@ final class SarifReport {
 
     static String render(Reports reports) {
         SarifReport sarif = new SarifReport(reports);
-        reports.all().forEach(sarif::add);
+        reports.worstFirst().forEach(sarif::add);
         ObjectNode root = JsonTrees.object().put("$schema", SCHEMA).put("version", "2.1.0");
         ObjectNode run = root.putArray("runs").addObject();
         ObjectNode driver = run.putObject("tool").putObject("driver").put("name", "Earshot");
@@ -94,9 +95,12 @@ final class SarifReport {
                     location(report, new Place(report.className(), "", 0), null));
             fingerprint(result, report.className(), "");
         }
-        report.claims().stream().filter(claim -> !claim.verdict().isGood()).forEach(claim -> add(report, claim));
+        Causes causes = Causes.of(report);
+        causes.causes().forEach(claim -> add(report, claim));
+        causes.groups().forEach(group -> add(report, group));
         report.claims().stream()
-                .filter(claim -> claim.verdict().isGood())
+                .filter(claim ->
+                        claim.verdict().isGood() || causes.consequence(claim).isPresent())
                 .map(claim -> claim.name() + ": " + TextReport.verdict(claim))
                 .forEach(line -> note(report, line));
         report.notes().forEach(line -> note(report, line));
@@ -122,7 +126,7 @@ final class SarifReport {
                         help(outcome)),
                 Explanation.of(report, claim, replays).stripTrailing(),
                 level,
-                location(report, claim.where(), null));
+                location(report, Causes.where(claim), null));
         fingerprint(result, report.className(), claim.name());
         if (!report.rounds().isEmpty()) {
             result.set(
@@ -135,6 +139,32 @@ final class SarifReport {
                             }));
         }
         VerdictKind.trace(claim.verdict()).ifPresent(trace -> codeFlow(result, report, claim, trace));
+    }
+
+    /** At the line of their cause, since there is nothing to mend at their own. */
+    private void add(Report report, List<Consequence> group) {
+        ClaimReport cause = group.get(0).cause();
+        ObjectNode result = result(
+                rule(
+                        "consequence",
+                        "claims",
+                        "note",
+                        "Not proved because of another claim",
+                        "they rest on a claim that does not hold, or fail for the same reason",
+                        "Mend the claim at this line first."),
+                report.protocol() + ": " + Explanation.line(group),
+                "note",
+                location(report, Causes.where(cause), null));
+        fingerprint(
+                result,
+                report.className(),
+                cause.name() + "\n" + group.get(0).claim().name());
+        result.set(
+                "relatedLocations",
+                JsonTrees.array(IntStream.range(0, group.size()).boxed().toList(), i -> {
+                    ClaimReport claim = group.get(i).claim();
+                    return location(report, claim.where(), claim.name()).put("id", i);
+                }));
     }
 
     private ObjectNode result(int rule, String message, String level, ObjectNode location) {
@@ -223,7 +253,7 @@ final class SarifReport {
         String falsePart = trace.violation()
                 .map(violation -> ": " + Explanation.falsePart(claim.name(), violation))
                 .orElse("");
-        steps.add(step(report, claim.where(), claim.name() + " is false" + falsePart));
+        steps.add(step(report, Causes.where(claim), claim.name() + " is false" + falsePart));
         VerdictKind.parts(claim.verdict())
                 .forEach(part -> steps.add(step(report, part.where(), Explanation.part(part))));
         ObjectNode threadFlow =

@@ -27,7 +27,9 @@ public record TestSuite(String className, Duration time, Map<String, String> pro
         /** What was claimed is false. */
         FAILURE,
         /** It is not known to be true. */
-        ERROR
+        ERROR,
+        /** It is not known to be true, because of another test of its suite, which does not pass. */
+        SKIPPED
     }
 
     /**
@@ -102,7 +104,7 @@ public record TestSuite(String className, Duration time, Map<String, String> pro
                         "errors",
                         "" + count(Kind.ERROR),
                         "skipped",
-                        "0",
+                        "" + count(Kind.SKIPPED),
                         "time",
                         seconds(time))
                 .line();
@@ -120,20 +122,27 @@ public record TestSuite(String className, Duration time, Map<String, String> pro
         xml.raw("    ")
                 .open("testcase", "classname", className, "name", test.name(), "time", seconds(test.time()))
                 .line();
-        test.problem()
-                .ifPresent(problem -> xml.raw("      ")
-                        .element(
-                                problem.kind().name().toLowerCase(Locale.ROOT),
-                                "\n" + problem.text().stripTrailing() + "\n",
-                                "message",
-                                problem.message(),
-                                "type",
-                                problem.type())
-                        .line());
+        test.problem().ifPresent(problem -> write(xml.raw("      "), problem));
         if (!test.output().isEmpty()) {
             xml.raw("      ").element("system-out", test.output()).line();
         }
         xml.raw("    ").close().line();
+    }
+
+    private static void write(Markup xml, Problem problem) {
+        if (problem.kind() == Kind.SKIPPED) {
+            // Surefire's schema gives this element no type
+            xml.element("skipped", problem.text(), "message", problem.message()).line();
+            return;
+        }
+        xml.element(
+                        problem.kind().name().toLowerCase(Locale.ROOT),
+                        "\n" + problem.text().stripTrailing() + "\n",
+                        "message",
+                        problem.message(),
+                        "type",
+                        problem.type())
+                .line();
     }
 
     private static String seconds(Duration time) {

@@ -36,7 +36,7 @@ final class TextReport {
         Causes causes = Causes.of(report);
         StringBuilder text = opening(report);
         if (!causes.causes().isEmpty()) {
-            text.append(causes.text(replays)).append('\n');
+            text.append(causes.explanations(replays)).append('\n');
         }
         verdicts(causes).forEach(line -> text.append(line).append('\n'));
         List<String> notes = new ArrayList<>(report.notes());

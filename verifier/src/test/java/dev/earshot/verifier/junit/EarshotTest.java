@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 
 class EarshotTest {
     private static final ProtocolVerifier RIGHT = protocol -> Samples.holding();
@@ -41,6 +43,8 @@ class EarshotTest {
             try {
                 test.getExecutable().execute();
                 outcomes.add("passed  " + test.getDisplayName());
+            } catch (TestAbortedException e) {
+                outcomes.add("skipped  " + test.getDisplayName());
             } catch (Throwable e) {
                 assertThat(e).isInstanceOf(AssertionError.class);
                 outcomes.add("failed  " + test.getDisplayName());
@@ -87,15 +91,15 @@ class EarshotTest {
     void there_is_a_test_for_every_claim_and_every_obligation() {
         assertThat(outcomes(Earshot.obligations(BROKEN, ToyOneThirdRule.class, Expectation.refuted("agreement"))))
                 .containsExactly(
+                        "failed  HalfRule.all decide",
                         "failed  HalfRule.a decision has two thirds behind it",
-                        "passed  HalfRule.a decision has two thirds behind it: holds initially",
-                        "failed  HalfRule.a decision has two thirds behind it: Vote keeps it",
-                        "passed  HalfRule.agreement: REFUTED by an execution",
                         "failed  HalfRule.validity",
-                        "failed  HalfRule.validity: Vote keeps it",
+                        "passed  HalfRule.agreement: REFUTED by an execution",
+                        "passed  HalfRule.a decision has two thirds behind it: holds initially",
+                        "skipped  HalfRule.a decision has two thirds behind it: Vote keeps it",
+                        "skipped  HalfRule.validity: Vote keeps it",
                         "passed  HalfRule.irrevocability",
-                        "passed  HalfRule.irrevocability: Vote keeps decisions",
-                        "failed  HalfRule.all decide");
+                        "passed  HalfRule.irrevocability: Vote keeps decisions");
     }
 
     @Test
@@ -115,14 +119,15 @@ class EarshotTest {
     }
 
     @Test
-    void the_test_of_an_obligation_says_why_that_one_is_not_met_and_nothing_of_others() {
+    void the_test_of_an_obligation_that_runs_alone_says_why_that_one_is_not_met_and_nothing_of_others() {
         Report report = Samples.failing();
         int looked = 0;
-        for (DynamicTest test : Verification.of(report).tests().toList()) {
+        for (int i = 0; i < Verification.of(report).tests().count(); i++) {
+            DynamicTest test = Verification.of(report).tests().toList().get(i);
             Throwable failure = catchThrowable(test.getExecutable()::execute);
             if (failure != null && test.getDisplayName().contains(": ")) {
                 assertThat(failure)
-                        .hasMessageContaining("\n\n")
+                        .isInstanceOf(AssertionError.class)
                         .hasMessageContaining("  " + test.getDisplayName() + "   ");
                 looked++;
             }
@@ -169,7 +174,7 @@ class EarshotTest {
                         + "\")).decode(protocol).schedule())\n");
         Trace again =
                 Trace.execute(protocol, ItfFile.read(file).decode(protocol).schedule());
-        assertThat(shown).contains(again.table());
+        assertThat(shown).contains(RunTable.of(again));
     }
 
     @Test

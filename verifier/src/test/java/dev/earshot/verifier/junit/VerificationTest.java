@@ -3,6 +3,7 @@ package dev.earshot.verifier.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.verifier.report.Samples;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,15 +26,15 @@ class VerificationTest {
 
                         REFUTED  HalfRule.agreement   n=3, 2 rounds, executed
                         """)
-                .hasMessageEndingWith(Samples.disagreement().table());
+                .hasMessageEndingWith(RunTable.of(Samples.disagreement()));
     }
 
     @Test
     void whatever_is_not_proved_is_told_at_once() {
         assertThatThrownBy(failing::assertProved)
                 .isInstanceOf(AssertionError.class)
-                .hasMessageStartingWith("4 of 5 claims of HalfRule are not proved\n\nNOT INDUCTIVE  HalfRule.")
-                .hasMessageContainingAll("REFUTED  HalfRule.agreement", "UNKNOWN  HalfRule.validity", "VACUOUS  ");
+                .hasMessageStartingWith("4 of 5 claims of HalfRule are not proved\nREFUTED  HalfRule.agreement ")
+                .hasMessageContainingAll("NOT INDUCTIVE  HalfRule.", "UNKNOWN  HalfRule.validity", "VACUOUS  ");
     }
 
     @Test

@@ -12,12 +12,12 @@ class AnnotationsTest {
                 Reports.of(List.of(Samples.failing())).annotations().lines().toList();
 
         assertThat(lines).hasSize(4);
-        assertThat(lines.get(1))
+        assertThat(lines.get(0))
                 .startsWith(
                         "::error file=dev/earshot/specs/toy/ToyOneThirdRule.java,line=83,"
                                 + "title=HalfRule.agreement%3A REFUTED n=3::REFUTED  HalfRule.agreement   n=3, 2 rounds, executed%0A")
-                .contains("%0A  round |  p0 ");
-        assertThat(lines.get(2))
+                .contains("%0A  2 Vote ");
+        assertThat(lines.get(3))
                 .startsWith("::warning file=dev/earshot/specs/toy/ToyOneThirdRule.java,line=84,"
                         + "title=HalfRule.validity%3A UNKNOWN%2C holds for n=2..4 with integers -1..3 and near 500::");
     }

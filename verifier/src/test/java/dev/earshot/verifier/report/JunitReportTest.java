@@ -2,6 +2,7 @@ package dev.earshot.verifier.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.verifier.Report;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -43,11 +44,11 @@ class JunitReportTest {
     void what_is_not_proved_or_reached_never_passes() throws Exception {
         assertThat(outcomes(parsed(Samples.failing())))
                 .containsExactly(
-                        "a decision has two thirds behind it: error",
                         "agreement: failure",
+                        "all decide: error",
+                        "a decision has two thirds behind it: error",
                         "validity: error",
-                        "irrevocability: pass",
-                        "all decide: error");
+                        "irrevocability: pass");
         assertThat(outcomes(parsed(Samples.refused()))).containsExactly("the code can be read: error");
         assertThat(outcomes(parsed(Samples.claimless()))).containsExactly("something is claimed: error");
     }
@@ -76,7 +77,7 @@ class JunitReportTest {
 
         assertThat(failure.getAttribute("message")).isEqualTo("REFUTED n=3 (ToyOneThirdRule.java:83)");
         assertThat(failure.getAttribute("type")).isEqualTo("refuted");
-        assertThat(failure.getTextContent()).contains(Samples.disagreement().table());
+        assertThat(failure.getTextContent()).contains(RunTable.of(Samples.disagreement()));
     }
 
     @Test

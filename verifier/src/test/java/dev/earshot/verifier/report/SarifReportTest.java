@@ -66,9 +66,9 @@ class SarifReportTest {
 
         assertThat(run.at("/results").findValuesAsText("ruleId"))
                 .containsExactly(
-                        "not_inductive/invariant", "refuted/property", "unknown/property", "vacuous/termination");
+                        "refuted/property", "vacuous/termination", "not_inductive/invariant", "unknown/property");
         assertThat(run.at("/results").findValuesAsText("level"))
-                .containsExactly("warning", "error", "warning", "error");
+                .containsExactly("error", "error", "warning", "warning");
         assertThat(run.at("/results"))
                 .allSatisfy(result -> assertThat(run.at("/tool/driver/rules")
                                 .get(result.get("ruleIndex").asInt())
@@ -78,7 +78,7 @@ class SarifReportTest {
 
     @Test
     void a_refutation_is_a_path_through_the_rounds() {
-        JsonNode result = tree(Samples.failing()).at("/runs/0/results/1");
+        JsonNode result = tree(Samples.failing()).at("/runs/0/results/0");
 
         assertThat(result.at("/locations/0/physicalLocation/artifactLocation/uri")
                         .asText())

@@ -2,6 +2,7 @@ package dev.earshot.verifier.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Report;
@@ -32,7 +33,7 @@ class TextReportTest {
         assertThat(text)
                 .startsWith("REFUTED  HalfRule.agreement   n=3, 2 rounds, executed\n")
                 .doesNotContain("UNKNOWN");
-        assertThat(text).endsWith(Samples.disagreement().table());
+        assertThat(text).endsWith(RunTable.of(Samples.disagreement()));
     }
 
     @Test
