@@ -2,13 +2,10 @@ package dev.earshot.verifier;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.Spec;
-import dev.earshot.specs.Spec.Claim;
-import dev.earshot.specs.Specification;
-import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.counterexample.NeverReached;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.answer.Counterexample;
@@ -20,7 +17,6 @@ import dev.earshot.verifier.transition.Layout;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -167,7 +163,7 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     Optional<Trace> reaching(String name, int from, int to, long states) {
         for (int n = from; n <= to && !cancelled.getAsBoolean(); n++) {
             for (Protocol<P> protocol : instances.among(n)) {
-                Protocol<P> opposite = protocol.withClaims(new Opposite<>(protocol.spec(), name));
+                Protocol<P> opposite = protocol.withClaims(NeverReached.of(protocol.spec(), name));
                 Map<String, Trace> found = new HashMap<>();
                 explored(opposite, ExplorationOptions.of(n).withValues(VALUES), Set.of(name), rounds, states)
                         .ifPresent(explored -> shortest(explored, found));
@@ -177,24 +173,6 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
             }
         }
         return Optional.empty();
-    }
-
-    /** What is known of the runs of an algorithm, and that one thing is never reached. */
-    private record Opposite<P extends RoundProcess<?, ?>>(Spec<P> stated, String name) implements Specification<P> {
-        @Override
-        public void specify(Spec<P> spec) {
-            Set<String> claimed = new HashSet<>();
-            stated.claims().forEach(it -> claimed.add(it.name()));
-            stated.terminations().forEach(it -> claimed.add(it.name()));
-            stated.enforced().ifPresent(it -> claimed.add(it.name()));
-            spec.include(stated, it -> !claimed.contains(it));
-            for (Claim<P> claim : stated.claims()) {
-                if (claim instanceof Claim.OfState<P> state && state.name().equals(name)) {
-                    StateClaim<P> reached = state.claim();
-                    spec.property(name, g -> !reached.holds(g));
-                }
-            }
-        }
     }
 
     /** How many rounds all runs were followed for. */

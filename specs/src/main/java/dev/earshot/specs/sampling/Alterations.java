@@ -74,6 +74,11 @@ final class Alterations<P extends RoundProcess<?, ?>> {
         return altered.isEmpty() ? heard : heard.altering(altered);
     }
 
+    /** How many messages were made up. */
+    long listed() {
+        return keys.stream().mapToLong(Set::size).sum();
+    }
+
     /** Whose messages are altered: anybody's, those of the processes that are faulty anyway, or those of a few. */
     private PidSet liars(Lockstep<P> run, HeardOfSets heard, RandomGenerator random) {
         PidSet all = PidSet.all(n);
@@ -89,7 +94,7 @@ final class Alterations<P extends RoundProcess<?, ?>> {
     }
 
     /** The candidates for altered messages: generated values, and the messages actually sent. */
-    private Domains.OfMessages possible(Lockstep<P> run) {
+    Domains.OfMessages possible(Lockstep<P> run) {
         Domains.OfMessages madeUp = messages.get(run.round() % messages.size());
         if (madeUp.leaves().isPresent()) {
             return madeUp;

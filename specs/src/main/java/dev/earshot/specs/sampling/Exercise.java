@@ -40,6 +40,11 @@ final class Exercise<P extends RoundProcess<?, ?>> {
         return sources.size();
     }
 
+    /** By round of the good phases, where its heard-of sets come from. */
+    List<RoundSource<P>> sources() {
+        return sources;
+    }
+
     boolean canStart(Lockstep<P> run) {
         return GoodPhaseWatch.canStart(phases, run);
     }

@@ -22,6 +22,7 @@ final class RoundSource<P extends RoundProcess<?, ?>> {
     static final int TRIES = 200;
 
     private final List<Assumption<P>> conditions;
+    private long proposed;
 
     RoundSource(List<Assumption<P>> conditions) {
         this.conditions = conditions;
@@ -49,6 +50,7 @@ final class RoundSource<P extends RoundProcess<?, ?>> {
         List<RoundPredicate<P>> proposals = proposals(now.round());
         for (int i = 0; i < TRIES; i++) {
             RoundPredicate<P> proposal = proposals.get(i % proposals.size());
+            proposed++;
             HeardOfSets sets = network.apply(proposal.sample(now, random));
             if (satisfied(now, sets, proposal)) {
                 return Optional.of(sets);
@@ -56,6 +58,21 @@ final class RoundSource<P extends RoundProcess<?, ?>> {
         }
         HeardOfSets complete = HeardOfSets.complete(now.n());
         return satisfied(now, complete, null) ? Optional.of(complete) : Optional.empty();
+    }
+
+    /** How many sets were proposed so far. */
+    long proposed() {
+        return proposed;
+    }
+
+    /** Whether there is no condition. */
+    boolean isFree() {
+        return conditions.isEmpty();
+    }
+
+    /** Whether the sets satisfy all conditions in the round that starts here. */
+    boolean allows(GlobalState<P> now, HeardOfSets sets) {
+        return satisfied(now, sets, null);
     }
 
     private boolean satisfied(GlobalState<P> now, HeardOfSets sets, RoundPredicate<P> proposal) {

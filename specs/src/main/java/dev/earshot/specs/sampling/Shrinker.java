@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -36,19 +37,29 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final List<Assumption<P>> assumptions;
 
-    private Shrinker(Protocol<P> protocol, List<Assumption<P>> assumptions) {
+    private final long budget;
+
+    private Shrinker(Protocol<P> protocol, List<Assumption<P>> assumptions, long budget) {
+        this.budget = budget;
         this.protocol = protocol;
         this.assumptions = assumptions;
     }
 
     /** Shrinks within the assumptions of the algorithm's specification. */
     public static <P extends RoundProcess<?, ?>> Shrinker<P> of(Protocol<P> protocol) {
-        return new Shrinker<>(protocol, protocol.spec().assumptions());
+        return new Shrinker<>(protocol, protocol.spec().assumptions(), Long.MAX_VALUE);
     }
 
     /** Shrinks within this predicate instead. */
     public Shrinker<P> under(RoundPredicate<P> predicate) {
-        return new Shrinker<>(protocol, Sampler.assumed(predicate));
+        return new Shrinker<>(protocol, Sampler.assumed(predicate), budget);
+    }
+
+    /**
+     * Stops with the smallest run so far once the runs tried have this many rounds in all, counted for each process.
+     */
+    public Shrinker<P> within(long steps) {
+        return new Shrinker<>(protocol, assumptions, steps);
     }
 
     /**
@@ -108,24 +119,28 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
             throw new IllegalArgumentException("nothing to shrink: " + broken);
         });
         Trace smallest = given;
+        AtomicLong left = new AtomicLong(budget);
         boolean smaller = true;
         while (smaller) {
             smaller = false;
             for (Function<Smaller, Stream<Schedule>> kind : KINDS) {
-                Optional<Trace> next = smaller(smallest, claim, kind);
+                Optional<Trace> next = smaller(smallest, claim, kind, left);
                 while (next.isPresent()) {
                     smallest = next.get();
                     smaller = true;
-                    next = smaller(smallest, claim, kind);
+                    next = smaller(smallest, claim, kind, left);
                 }
             }
         }
         return smallest;
     }
 
-    private Optional<Trace> smaller(Trace from, String claim, Function<Smaller, Stream<Schedule>> kind) {
+    private Optional<Trace> smaller(
+            Trace from, String claim, Function<Smaller, Stream<Schedule>> kind, AtomicLong left) {
         Smaller steps = new Smaller(from.schedule(), protocol.rounds().size(), protocol.inputs());
         return kind.apply(steps)
+                .takeWhile(candidate ->
+                        left.addAndGet(-candidate.n() * (candidate.rounds().size() + 1L)) >= 0)
                 .flatMap(candidate -> failing(candidate, claim).stream())
                 .findFirst();
     }

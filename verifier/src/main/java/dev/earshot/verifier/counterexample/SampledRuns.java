@@ -1,0 +1,250 @@
+package dev.earshot.verifier.counterexample;
+
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.StepException;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.specs.sampling.GuidedRuns;
+import dev.earshot.specs.sampling.Shrinker;
+import dev.earshot.verifier.obligation.Obligations;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IntSummaryStatistics;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Searches random runs that break claims, in larger groups and with more rounds than the explorer and the solver cover.
+ * The result depends on the protocol, the claims and the stage alone.
+ *
+ * @param <P> the processes
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class SampledRuns<P extends RoundProcess<?, ?>> {
+    /** Every group up to this size is sampled. */
+    private static final int LARGEST_USUAL = 13;
+    /** Some groups up to this size are, and the smallest that the constraints allow. */
+    private static final int LARGEST = 32;
+    /** Groups up to this size have some long runs. */
+    private static final int SMALL = 5;
+
+    private static final int LEAST_GROUPS = 3;
+    /** The budget is spent in so many passes over the groups. */
+    private static final int PASSES = 16;
+    /** The passes that follow the last one in which a claim was broken; the report has its cause by then. */
+    private static final int FURTHER_PASSES = 3;
+
+    /** The usual bound on the phases of a run. */
+    private static final int PHASES = 8;
+    /** The rounds of the occasional long run. */
+    private static final int LONGEST = 300;
+
+    private static final int VALUES = 2;
+    private static final long SHRINKING = 100_000;
+
+    /**
+     * How hard to look. The stages have different seeds.
+     *
+     * @hidden
+     */
+    public enum Stage {
+        BRIEF(12_000_000),
+        THOROUGH(120_000_000);
+
+        private final long effort;
+
+        Stage(long effort) {
+            this.effort = effort;
+        }
+    }
+
+    /**
+     * What was found.
+     *
+     * @param runs by claim, a shrunk and executed run that breaks it, or that reaches it
+     * @param searched a clause that says how far the search went for the other claims
+     * @hidden
+     */
+    public record Result(Map<String, Trace> runs, String searched) {}
+
+    private record Group(int n, Map<String, Integer> parameters) {}
+
+    private final Stage stage;
+    private final BooleanSupplier cancelled;
+    private final SplittableRandom random;
+    private final ParameterEdges<P> parameters;
+    private final Set<String> claims = new HashSet<>();
+    private final Map<String, Trace> found = new LinkedHashMap<>();
+    private final Map<Group, Optional<GuidedRuns<P>>> groups = new HashMap<>();
+    /** By group size, the effort that it may still spend; a long run leaves a debt. */
+    private final long[] credit = new long[LARGEST + 1];
+
+    private final IntSummaryStatistics sampled = new IntSummaryStatistics();
+    private int longest;
+
+    private SampledRuns(Protocol<P> protocol, Set<String> claims, Stage stage, BooleanSupplier cancelled) {
+        this.stage = stage;
+        this.cancelled = cancelled;
+        this.random = new SplittableRandom(stage.ordinal());
+        this.parameters = new ParameterEdges<>(protocol, random);
+        claims.forEach(claim -> this.claims.add(claim.equals(Obligations.DEFINEDNESS) ? Violation.DEFINEDNESS : claim));
+    }
+
+    /**
+     * Searches with all values of the parameters that the constraints allow.
+     *
+     * @param claims the names of claims of any kind and of terminations, and perhaps {@link Obligations#DEFINEDNESS}
+     */
+    public static <P extends RoundProcess<?, ?>> Result search(
+            Protocol<P> protocol, Set<String> claims, Stage stage, BooleanSupplier cancelled) {
+        SampledRuns<P> search = new SampledRuns<>(protocol, claims, stage, cancelled);
+        if (!claims.isEmpty() && protocol.inputs().isKnown()) {
+            search.passes(search.sizes(protocol.isAltered()));
+        }
+        Map<String, Trace> runs = new LinkedHashMap<>();
+        search.found.forEach((claim, trace) ->
+                runs.put(claim.equals(Violation.DEFINEDNESS) ? Obligations.DEFINEDNESS : claim, trace));
+        return new Result(Collections.unmodifiableMap(runs), search.searched());
+    }
+
+    private String searched() {
+        return sampled.getCount() == 0
+                ? "no random run could be made"
+                : String.format(
+                        Locale.ROOT,
+                        "no run was found among %,d random runs with n=%d..%d, of up to %d rounds",
+                        sampled.getCount(),
+                        sampled.getMin(),
+                        sampled.getMax(),
+                        longest);
+    }
+
+    /** Lies are listed for each group, which takes long in large ones. */
+    private List<Integer> sizes(boolean altered) {
+        List<Integer> sizes = new ArrayList<>();
+        for (int n = 1; n <= LARGEST; n++) {
+            boolean further = stage == Stage.THOROUGH && !altered;
+            if ((n <= LARGEST_USUAL || sizes.size() < LEAST_GROUPS || further) && parameters.allows(n)) {
+                sizes.add(n);
+            }
+        }
+        return sizes;
+    }
+
+    /** A round costs more in a larger group; three processes suffice for most faults that take many phases. */
+    private static int weight(int n) {
+        return n == 1 || n > LARGEST_USUAL ? 1 : n == 3 ? 16 : n == 2 ? 3 : 3 + n / 2;
+    }
+
+    /** The large groups come last: their runs are hard to read, and slow to shrink. */
+    private void passes(List<Integer> sizes) {
+        int end = PASSES;
+        for (int pass = 0; pass < end; pass++) {
+            boolean late = 2 * pass >= PASSES;
+            List<Integer> some = sizes.stream()
+                    .filter(n -> n <= LARGEST_USUAL || late || sizes.indexOf(n) < LEAST_GROUPS)
+                    .toList();
+            int weights = some.stream().mapToInt(SampledRuns::weight).sum();
+            long broken = broken();
+            for (int n : some) {
+                credit[n] += stage.effort / PASSES * weight(n) / weights;
+                while (credit[n] > 0 && !open(n).isEmpty() && !cancelled.getAsBoolean()) {
+                    credit[n] -= run(parameters.next(n), n);
+                }
+            }
+            end = broken() > broken ? pass + 1 + FURTHER_PASSES : end;
+        }
+    }
+
+    private long broken() {
+        return found.values().stream().filter(it -> it.violation().isPresent()).count();
+    }
+
+    /** The claims without a run, and those that are broken in a larger group only. */
+    private Set<String> open(int n) {
+        Set<String> open = new HashSet<>(claims);
+        found.forEach((claim, trace) -> {
+            if (trace.violation().isEmpty() || trace.schedule().n() <= n) {
+                open.remove(claim);
+            }
+        });
+        return open;
+    }
+
+    /** Makes one run, and gives its effort. */
+    private long run(Protocol<P> instance, int n) {
+        Group group = new Group(n, instance.parameters());
+        long before = groups.getOrDefault(group, Optional.empty())
+                .map(GuidedRuns::effort)
+                .orElse(0L);
+        Optional<GuidedRuns<P>> runs = groups.computeIfAbsent(group, any -> guided(instance, n));
+        if (runs.isEmpty()) {
+            return stage.effort;
+        }
+        int phases = Math.max(PHASES, (n + 2) / instance.rounds().size() + 1);
+        boolean isLong = n <= SMALL && random.nextInt(n == 1 ? 16 : 256) == 0;
+        Optional<GuidedRuns.Hit> hit = runs.get()
+                .run(open(n), isLong ? LONGEST : phases * instance.rounds().size(), isLong || random.nextInt(16) == 0);
+        sampled.accept(n);
+        longest = Math.max(longest, runs.get().longest());
+        hit.ifPresent(it -> executed(instance, it).ifPresent(trace -> found.put(it.claim(), trace)));
+        // a run that was found is executed again, also if it then shows nothing
+        return (runs.get().effort() - before) * (hit.isPresent() ? 4 : 1);
+    }
+
+    private Optional<GuidedRuns<P>> guided(Protocol<P> instance, int n) {
+        try {
+            return Optional.of(new GuidedRuns<>(instance, n, instance.spec().assumptions(), VALUES, random.nextLong()));
+        } catch (ProtocolException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty unless the run is allowed, and shows the same when it is executed from its start. */
+    private Optional<Trace> executed(Protocol<P> instance, GuidedRuns.Hit hit) {
+        try {
+            Trace trace = Trace.execute(instance, hit.schedule(), hit.violated());
+            if (trace.schedule()
+                    .brokenAssumption(instance, instance.spec().assumptions())
+                    .isPresent()) {
+                return Optional.empty();
+            }
+            if (hit.violated().isEmpty()) {
+                return reached(instance, hit);
+            }
+            return trace.violation()
+                    .filter(violation -> violation.claim().equals(hit.violated()))
+                    .map(any -> shrunk(instance, trace.schedule(), hit.violated()));
+        } catch (ProtocolException | StepException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Trace> reached(Protocol<P> instance, GuidedRuns.Hit hit) {
+        Protocol<P> never = instance.withClaims(NeverReached.of(instance.spec(), hit.claim()));
+        return Trace.execute(never, hit.schedule(), hit.claim())
+                .violation()
+                .filter(violation -> violation.claim().equals(hit.claim()))
+                .map(any -> shrunk(never, hit.schedule(), hit.claim()))
+                .map(trace -> Trace.execute(instance, trace.schedule(), ""));
+    }
+
+    private Trace shrunk(Protocol<P> instance, Schedule schedule, String violated) {
+        return Shrinker.of(instance).within(SHRINKING).shrink(schedule, violated);
+    }
+}
