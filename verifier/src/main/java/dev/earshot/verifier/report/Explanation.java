@@ -86,14 +86,19 @@ final class Explanation {
      */
     static String brief(Report report, ClaimReport claim, long alike, Replays replays) {
         List<String> remarks = new ArrayList<>();
-        if (alike > 0) {
-            remarks.add("the same goes for " + Columns.count(alike, "more claim"));
-        } else if (!(claim.verdict() instanceof Verdict.Refuted || claim.verdict() instanceof Verdict.Given)) {
+        Verdict verdict = claim.verdict();
+        // where many claims are unknown for one reason, it does not lie in any obligation
+        if (verdict instanceof Verdict.NotInductive
+                || verdict instanceof Verdict.Vacuous
+                || (verdict instanceof Verdict.Unknown && alike == 0)) {
             List<ObligationReport> open = open(claim);
             open.stream().limit(NAMED).forEach(each -> remarks.add("open: " + each.name() + "   " + each.where()));
             if (open.size() > NAMED) {
                 remarks.add("open: " + Columns.count(open.size() - NAMED, "more obligation"));
             }
+        }
+        if (alike > 0) {
+            remarks.add("the same goes for " + Columns.count(alike, "more claim"));
         }
         return of(own(report, claim, replays), remarks);
     }

@@ -91,6 +91,7 @@ class CausesTest {
 
         assertThat(reports.summary())
                 .contains("\nVACUOUS  Vote.complete ", "\nVACUOUS, like \"complete\"   1 claim: \"validity\"\n")
+                .contains("satisfy it\n  open: goal   ToyOneThirdRule.java:57\n  the same goes for 1 more claim\n")
                 .doesNotContain("VACUOUS  Vote.validity");
     }
 
