@@ -126,7 +126,9 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
     /** Updates the state and moves to the next round, in one step. */
     public void update(Mailbox<Object> in) {
         RoundProcess<?, ?> it = process;
-        requireBelowLimit(it.round + 1);
+        if (it.round + 1 >= Limits.ROUNDS) {
+            throw beyondLimit(it.round + 1);
+        }
         Heartbeat.beat();
         it.updating = true;
         try {
@@ -149,17 +151,18 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
     }
 
     /** Proofs cover only rounds below the limit; beyond it, arithmetic on round numbers may overflow. */
-    private void requireBelowLimit(int round) {
-        if (round > Limits.ROUNDS) {
-            throw new ProtocolException(process.getClass().getName() + " would begin round " + round
-                    + "; the numbers of rounds are below " + Limits.ROUNDS
-                    + ", so that small multiples of them are computed without overflow: start another instance");
-        }
+    private ProtocolException beyondLimit(int round) {
+        return new ProtocolException(process.getClass().getName() + " would begin round " + round
+                + "; the numbers of rounds are below " + Limits.ROUNDS
+                + ", so that small multiples of them are computed without overflow: start another instance");
     }
 
     /** Sets the round number, for copies of a process; the caller sets the state. */
     public void moveTo(int round) {
-        requireBelowLimit(round);
+        // no run gets to the limit itself, but a stored state that is there can be restored
+        if (round > Limits.ROUNDS) {
+            throw beyondLimit(round);
+        }
         RoundProcess<?, ?> it = process;
         it.round = round;
         it.phase = round / rounds.length;

@@ -120,6 +120,19 @@ class ProcessHostTest {
     }
 
     @Test
+    void no_run_gets_to_the_round_of_the_limit() {
+        ProcessHost<ToyBenOr> host = bound(new ToyBenOr());
+        host.moveTo(Limits.ROUNDS - 2);
+
+        host.update(new Incoming<>(3).mailbox());
+
+        assertThatThrownBy(() -> host.update(new Incoming<>(3).mailbox()))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessageContaining("would begin round 1073741824;");
+        assertThat(host.round()).isEqualTo(Limits.ROUNDS - 1);
+    }
+
+    @Test
     void groups_and_runs_have_a_limit_below_which_arithmetic_is_exact() {
         ProcessHost<ToyBenOr> host = bound(new ToyBenOr());
         host.moveTo(Limits.ROUNDS);
