@@ -22,6 +22,20 @@ public record IntegerRange(BigInteger low, BigInteger high) {
         return new IntegerRange(BigInteger.valueOf(low), BigInteger.valueOf(high));
     }
 
+    /** The values of a primitive integer type or its box; all integers for any other class. */
+    public static IntegerRange ofType(Class<?> type) {
+        if (type == int.class || type == Integer.class) {
+            return of(Integer.MIN_VALUE, Integer.MAX_VALUE);
+        }
+        if (type == short.class || type == Short.class) {
+            return of(Short.MIN_VALUE, Short.MAX_VALUE);
+        }
+        if (type == byte.class || type == Byte.class) {
+            return of(Byte.MIN_VALUE, Byte.MAX_VALUE);
+        }
+        return type == long.class || type == Long.class ? of(Long.MIN_VALUE, Long.MAX_VALUE) : ALL;
+    }
+
     /**
      * What is known of variables, and of constants and functions whatever their arguments are.
      *

@@ -73,12 +73,14 @@ public final class Obligations {
 
     private final TransitionSystem system;
     private final Premises premises;
+    private final Integers integers;
     private final List<Obligation> obligations = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
 
     private Obligations(TransitionSystem system) {
         this.system = system;
         this.premises = new Premises(system);
+        this.integers = new Integers(system);
     }
 
     /** All obligations, in the order in which reports show them. */
@@ -91,6 +93,13 @@ public final class Obligations {
         made.definedness();
         system.claims().forEach(made::claim);
         system.terminations().forEach(made::termination);
+        return List.copyOf(made.obligations);
+    }
+
+    /** The obligations that the operations of the code and of the claims do not fail. */
+    public static List<Obligation> ofOperations(TransitionSystem system) {
+        Obligations made = new Obligations(system);
+        made.definedness();
         return List.copyOf(made.obligations);
     }
 
@@ -114,7 +123,10 @@ public final class Obligations {
         for (int i = 2; !names.add(unique); i++) {
             unique = name + " (" + i + ")";
         }
-        obligations.add(new Obligation(kind, claim, unique, where, round, alternatives, consistent));
+        List<Sequent> ranged = alternatives.stream()
+                .map(sequent -> integers.withRanges(kind, sequent))
+                .toList();
+        obligations.add(new Obligation(kind, claim, unique, where, round, ranged, consistent));
     }
 
     private void add(
@@ -341,7 +353,7 @@ public final class Obligations {
                 String holder = relation.isOfOutput(each) ? OUTPUT : relation.name();
                 int round = relation.index();
                 defined(
-                        each,
+                        relation.isOfOutput(each) ? each : integers.inEndedRounds(round, each),
                         holder,
                         round,
                         relation.isBeforeHearing(each) ? premises.sending(round) : premises.receiving(round));
@@ -357,9 +369,14 @@ public final class Obligations {
                 .ifPresent(relation -> unread(OUTPUT, relation));
         for (StatedClaim claim : system.claims()) {
             for (StatedClaim.At at : claim.at()) {
-                List<Labelled> given =
-                        claim.kind() == StatedClaim.Kind.STEP ? acrossRound(at.round()) : premises.at(at.round());
-                at.defined().forEach(each -> defined(each, "claim \"" + claim.name() + "\"", at.round(), given));
+                boolean isStep = claim.kind() == StatedClaim.Kind.STEP;
+                for (Definedness each : at.defined()) {
+                    defined(
+                            isStep ? integers.inEndedRounds(at.round(), each) : each,
+                            holder("claim", claim.name()),
+                            at.round(),
+                            isStep ? acrossRound(at.round()) : premises.at(at.round()));
+                }
             }
         }
         for (GoodRounds chain : system.terminations()) {
@@ -387,7 +404,11 @@ public final class Obligations {
             Term condition = system.enforced()
                     .map(enforced -> Terms.implies(enforced.allows(p, round), each.condition()))
                     .orElse(each.condition());
-            defined(each.with(condition), ENOUGH + " of " + relation.name(), round, premises.waiting(round));
+            defined(
+                    integers.inEndedRounds(round, each.with(condition)),
+                    ENOUGH + " of " + relation.name(),
+                    round,
+                    premises.waiting(round));
         }
     }
 
@@ -446,7 +467,15 @@ public final class Obligations {
         Kind kind = each.isInRange() ? Kind.IN_RANGE : Kind.DEFINED;
         String name = holder + (each.isInRange() ? " does not overflow at " : " is defined at ") + each.where() + ": "
                 + each.what();
-        add(kind, DEFINEDNESS, name, each.where(), round, given, each.what(), each.closed());
+        add(
+                kind,
+                DEFINEDNESS,
+                name,
+                each.where(),
+                round,
+                given,
+                each.what(),
+                integers.inBegunRounds(round, each).closed());
     }
 
     /** What is true across a round, the invariants at its end included. */

@@ -36,7 +36,6 @@ import java.util.stream.Stream;
  * operands are within their type, so is the result.
  */
 public final class Ranges {
-    private static final IntegerRange INT = IntegerRange.of(Integer.MIN_VALUE, Integer.MAX_VALUE);
     private static final IntegerRange LONG = IntegerRange.of(Long.MIN_VALUE, Long.MAX_VALUE);
     /** The range to prove for a long that may overflow. It is narrower than long, so that the solver's numbers fit. */
     private static final IntegerRange HALF_LONG = IntegerRange.of(Long.MIN_VALUE / 2, -(Long.MIN_VALUE / 2));
@@ -49,6 +48,8 @@ public final class Ranges {
     private final Map<Object, IntegerRange> known = new LinkedHashMap<>();
     private final IntegerRange phases;
     private final List<Function> parameters;
+    private final Set<Function> unknowns = new HashSet<>();
+    private boolean isHiding;
 
     Ranges(int roundsPerPhase, List<Function> parameters) {
         this.phases = IntegerRange.of(0, Limits.ROUNDS / roundsPerPhase);
@@ -59,9 +60,9 @@ public final class Ranges {
     public void tell(Layout layout) {
         if (layout instanceof Layout.Plain plain && plain.function().result() == Sort.INT) {
             for (Tense moment : Tense.values()) {
-                known.put(moment.of(plain.function()), of(plain.type()));
+                known.put(moment.of(plain.function()), IntegerRange.ofType(plain.type()));
             }
-            known.put(plain.function(), of(plain.type()));
+            known.put(plain.function(), IntegerRange.ofType(plain.type()));
         } else if (layout instanceof Layout.Maybe maybe) {
             tell(maybe.content());
         } else if (layout instanceof Layout.Table table) {
@@ -76,26 +77,13 @@ public final class Ranges {
     /** Records the type of what a function gives. Calls on several branches may share it, so the widest type counts. */
     public void tell(Function function, Class<?> type) {
         if (function.result() == Sort.INT) {
-            known.merge(function, of(type), (one, other) -> one.contains(other) ? one : other);
+            known.merge(function, IntegerRange.ofType(type), (one, other) -> one.contains(other) ? one : other);
         }
     }
 
     /** Records a variable that counts processes. */
     public void tellCount(Var variable) {
         known.put(variable, COUNT);
-    }
-
-    private static IntegerRange of(Class<?> type) {
-        if (type == int.class || type == Integer.class) {
-            return INT;
-        }
-        if (type == short.class || type == Short.class) {
-            return IntegerRange.of(Short.MIN_VALUE, Short.MAX_VALUE);
-        }
-        if (type == byte.class || type == Byte.class) {
-            return IntegerRange.of(Byte.MIN_VALUE, Byte.MAX_VALUE);
-        }
-        return type == long.class || type == Long.class ? LONG : IntegerRange.ALL;
     }
 
     private IntegerRange leaf(Term term) {
@@ -125,16 +113,40 @@ public final class Ranges {
      * @param type int or long
      */
     public static Term kept(Machine machine, Path path, Site site, Class<?> type, Term result, Term... operands) {
-        machine.model.ranges().keep(machine, path, site, type, result, List.of(operands));
+        Ranges ranges = machine.model.ranges();
+        if (IntegerRange.ofType(type).contains(IntegerRange.of(result, ranges::leaf))) {
+            return result;
+        }
+        if (ranges.isHiding && !machine.target.inConstructor) {
+            return ranges.hidden(result);
+        }
+        ranges.keep(machine, path, site, type, result, List.of(operands));
         return result;
     }
 
+    /** From now on, an operation that may overflow gives an unknown number, and no obligation. */
+    public void hideOverflows() {
+        isHiding = true;
+    }
+
+    /** The functions that stand for those numbers. */
+    public Set<Function> unknowns() {
+        return Set.copyOf(unknowns);
+    }
+
+    private Term hidden(Term result) {
+        List<Term> arguments = List.copyOf(result.free());
+        Function unknown = Function.of(
+                "overflow#" + unknowns.size(),
+                arguments.stream().map(Term::sort).toList(),
+                Sort.INT,
+                Role.UNSPECIFIED);
+        unknowns.add(unknown);
+        return Terms.apply(unknown, arguments);
+    }
+
     private void keep(Machine machine, Path path, Site site, Class<?> type, Term result, List<Term> operands) {
-        IntegerRange range = of(type);
-        boolean within = range.contains(IntegerRange.of(result, this::leaf));
-        if (within) {
-            return;
-        }
+        IntegerRange range = IntegerRange.ofType(type);
         Set<Term> leaves = new LinkedHashSet<>();
         leaves(result, leaves);
         operands.forEach(operand -> leaves(operand, leaves));
