@@ -9,7 +9,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.session.RecordInvariants;
+import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Certificate;
@@ -157,7 +157,7 @@ public final class Verifier {
             Protocol<P> protocol, Reading reading, Set<String> claims, Workers workers, long start) {
         TransitionSystem whole = reading.system().orElseThrow();
         TransitionSystem asked = claims.isEmpty() ? whole : whole.withClaims(claims);
-        TransitionSystem system = RecordInvariants.added(asked, reader.guesses(protocol, asked), prover);
+        TransitionSystem system = RoutineInvariants.added(reader, protocol, asked, prover);
         TransitionSystem read = reading.read().orElseThrow();
         Future<Compared> comparing = workers.start(() -> compared(protocol, reading));
         Judgement<P> judgement = new Judgement<>(
@@ -172,6 +172,7 @@ public final class Verifier {
         }
         Compared compared = Workers.result(comparing);
         List<String> notes = new ArrayList<>(reading.notes());
+        notes.addAll(RoutineInvariants.notes(system));
         notes.addAll(compared.notes());
         notes.addAll(verdicts.notes());
         notes.addAll(Specifications.leftOut(protocol.type()));

@@ -66,6 +66,14 @@ class RangesTest {
         }
     }
 
+    /** Counts in threes. */
+    static final class CountingFast extends Toy {
+        @Override
+        void calculate(Mailbox<Integer> in) {
+            count += 3;
+        }
+    }
+
     /** Counts up to a thousand. */
     static final class CountingSoFar extends Toy {
         @Override
@@ -290,7 +298,7 @@ class RangesTest {
 
     @Test
     void a_counter_that_may_wrap_around_leaves_nothing_proved() {
-        Report report = verified(Counting::new, "not negative", g -> g.forAll(p -> p.count >= 0));
+        Report report = verified(CountingFast::new, "not negative", g -> g.forAll(p -> p.count >= 0));
 
         assertThat(verdict(report, "not negative").isGood()).isFalse();
         assertThat(verdict(report, Obligations.DEFINEDNESS)).isInstanceOf(Verdict.Unknown.class);

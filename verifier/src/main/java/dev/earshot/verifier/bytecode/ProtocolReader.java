@@ -138,7 +138,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         return process;
     }
 
-    private InitialState initial() {
+    InitialState initial() {
         Var p = Var.fresh("p", Sort.PID);
         machine.target = new Target(Target.Kind.INIT, Optional.of(p), null, null);
         Map<Object, Val> heap = model.parameters().isEmpty() ? model.constructed() : constructor(p);

@@ -7,7 +7,7 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.session.RecordInvariants;
+import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
@@ -85,7 +85,7 @@ public final class Inference {
         Protocol<P> protocol = whole.withClaims(spec -> spec.include(whole.spec(), kept));
         TransitionSystem system = reader.read(protocol)
                 .system()
-                .map(read -> RecordInvariants.added(read, reader.guesses(protocol, read), prover))
+                .map(read -> RoutineInvariants.added(reader, protocol, read, prover))
                 .orElse(null);
         if (system == null) {
             return new Result(List.of(), 0, 0, 0, verifier.verify(protocol));

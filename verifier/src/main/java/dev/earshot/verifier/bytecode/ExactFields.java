@@ -1,0 +1,60 @@
+package dev.earshot.verifier.bytecode;
+
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProcessHost;
+import dev.earshot.specs.ProcessHost.Coins;
+import dev.earshot.specs.ProcessHost.Coordinators;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.classes.Refusals;
+import dev.earshot.verifier.bytecode.classes.SourceLines;
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Machine;
+import dev.earshot.verifier.bytecode.interpretation.Model;
+import dev.earshot.verifier.bytecode.meanings.Meanings;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.Layout;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Finds the fields whose initial values are the same whether or not {@code init} overflows. The terms of a reading do
+ * not show that, since {@code input + 1 > input} is read as true. So {@code init} is read again, with an unknown number
+ * for each result that may overflow.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class ExactFields {
+    private ExactFields() {}
+
+    /** Their state functions; none if {@code init} cannot be read in this way. */
+    public static <P extends RoundProcess<?, ?>> Set<Function> of(Protocol<P> protocol) {
+        return DeepStack.call(() -> {
+            ProcessHost<P> host = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
+            Refusals refusals = new Refusals(new SourceLines(List.of()));
+            Machine machine = new Machine(new Model(protocol, host.process(), false), refusals, Meanings::of);
+            machine.model.ranges().hideOverflows();
+            List<Layout.Update> updates;
+            try {
+                updates =
+                        new ProtocolReader<>(protocol, host, machine).initial().updates();
+            } catch (Unreadable e) {
+                return Set.of();
+            }
+            Set<Function> unknowns = machine.model.ranges().unknowns();
+            return updates.stream()
+                    .filter(update -> refusals.all().isEmpty()
+                            && Collections.disjoint(Rewriting.functions(update.value()), unknowns))
+                    .map(Layout.Update::function)
+                    .collect(Collectors.toSet());
+        });
+    }
+}

@@ -1,0 +1,209 @@
+package dev.earshot.verifier.routine;
+
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.obligation.Cell;
+import dev.earshot.verifier.routine.Estimate.Origin;
+import dev.earshot.verifier.routine.Estimator.Policy;
+import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Computes bounds on the integers of the state at the start of each round, by abstract interpretation. It runs phases
+ * until the bounds are stable. A bound that keeps rising gets that rise as its factor of the phase, and the analysis
+ * starts again; one that rises even so is given up.
+ */
+final class BoundAnalysis {
+    /** How often a bound is widened before it is given up. */
+    private static final int WIDENINGS = 3;
+    /** A value may take a phase to get from one field to the next. Longer chains than this look like growth. */
+    private static final int LONGEST_CHAIN = 16;
+
+    private static final int LEAST_PHASES = 3;
+
+    /** What {@code init} or a round makes of a cell, and when the cell then exists. */
+    private record Written(Term value, Term exists) {}
+
+    private final Arithmetic arithmetic;
+    private final Policy policy;
+    private final int rounds;
+    private final Map<Side, Cell> cells = new LinkedHashMap<>();
+    /** For {@code init}, then for each round. */
+    private final List<Map<Function, Written>> written = new ArrayList<>();
+
+    /** By round; a side is absent where its cell does not exist. */
+    private final List<Map<Side, Estimate>> bounds = new ArrayList<>();
+
+    private final Map<Side, BigInteger> rates = new HashMap<>();
+    private final Map<Side, Integer> widenings = new HashMap<>();
+    /** Those that grow by n or a parameter. The product with the phase is not linear, so the limits take their place. */
+    private final Set<Side> coarse = new HashSet<>();
+    /** Those of which only the type is known. */
+    private final Set<Side> givenUp = new HashSet<>();
+
+    /** @param integers cells of the state, with all that their values depend on */
+    BoundAnalysis(Arithmetic arithmetic, Policy policy, List<Cell> integers) {
+        TransitionSystem system = arithmetic.system();
+        this.arithmetic = arithmetic;
+        this.policy = policy;
+        this.rounds = system.rounds().size();
+        for (Cell cell : integers) {
+            cells.put(new Side(cell.function(), -1), cell);
+            cells.put(new Side(cell.function(), 1), cell);
+        }
+        written.add(written(integers, system.initial().updates()));
+        system.rounds().forEach(round -> written.add(written(integers, round.updates())));
+        int phases = LEAST_PHASES + Math.min(integers.size(), LONGEST_CHAIN);
+        for (Map<Side, Affine> rising = run(phases); !givenUp.containsAll(rising.keySet()); rising = run(phases)) {
+            rising.forEach(this::widen);
+        }
+    }
+
+    private static Map<Function, Written> written(List<Cell> integers, List<Layout.Update> updates) {
+        Map<Function, Written> written = new HashMap<>();
+        for (Cell cell : integers) {
+            written.put(
+                    cell.function(),
+                    new Written(
+                            Flow.updated(cell.term(), updates, Tense.NOW),
+                            Flow.updated(cell.guard(), updates, Tense.NOW)));
+        }
+        return written;
+    }
+
+    /** Runs twice so many phases; the result is how much bounds rose at most in one of the later ones. */
+    private Map<Side, Affine> run(int phases) {
+        bounds.clear();
+        for (int round = 0; round < rounds; round++) {
+            bounds.add(new LinkedHashMap<>());
+        }
+        step(Arithmetic.INIT, new HashMap<>());
+        Map<Side, Affine> late = new LinkedHashMap<>();
+        for (int phase = 0; phase < 2 * phases; phase++) {
+            Map<Side, Affine> rises = new LinkedHashMap<>();
+            for (int round = 0; round < rounds; round++) {
+                step(round, rises);
+            }
+            if (rises.isEmpty()) {
+                return rises;
+            }
+            if (phase >= phases) {
+                rises.forEach((side, rise) -> late.merge(side, rise, Affine::max));
+            }
+        }
+        return late;
+    }
+
+    private void step(int round, Map<Side, Affine> rises) {
+        Map<Side, Estimate> after = new LinkedHashMap<>();
+        Estimator estimator = estimator(round);
+        for (Side side : cells.keySet()) {
+            Written cell = written.get(round + 1).get(side.function());
+            if (cell != null && !cell.exists().equals(Literal.FALSE)) {
+                estimator
+                        .where(cell.exists(), cell.value(), side.sign(), List.of())
+                        .ifPresent(estimate -> after.put(side, estimate.map(form -> stored(side, round, form))));
+            }
+        }
+        Map<Side, Estimate> next = bounds.get((round + 1) % rounds);
+        after.forEach((side, estimate) -> {
+            Estimate before = next.get(side);
+            Estimate now = clamped(side, before == null ? estimate : before.max(estimate));
+            next.put(side, now);
+            if (before == null || !before.form().equals(now.form())) {
+                Affine rise = before == null
+                        ? Affine.ZERO
+                        : now.form().plus(before.form().times(BigInteger.ONE.negate()));
+                rises.merge(side, rise, Affine::max);
+            }
+        });
+    }
+
+    /** A bound on what a round writes, as one on the state at the start of the next. */
+    private Affine stored(Side side, int round, Affine bound) {
+        Affine form = coarse.contains(side) ? arithmetic.symbols().inPhaseOnly(bound) : bound;
+        form = form.with(Affine.PHASE, form.factor(Affine.PHASE).max(rates.getOrDefault(side, BigInteger.ZERO)));
+        return round == rounds - 1 ? form.inNextPhase() : form;
+    }
+
+    /** The end of the type in place of a bound that says no more. */
+    private Estimate clamped(Side side, Estimate estimate) {
+        Estimate any = any(side, estimate.origin());
+        BigInteger end = any.form().factor(Affine.CONSTANT);
+        boolean isIdle = estimate.form().factors().stream().anyMatch(factor -> factor.compareTo(end) >= 0);
+        return isIdle || givenUp.contains(side) ? any : estimate;
+    }
+
+    private Estimate any(Side side, Origin origin) {
+        return Estimate.ofAny(cell(side).range(), side.sign(), origin);
+    }
+
+    private void widen(Side side, Affine rise) {
+        if (widenings.merge(side, 1, Integer::sum) > WIDENINGS) {
+            givenUp.add(side);
+        } else if (arithmetic.symbols().constants(rise).isEmpty() || !coarse.add(side)) {
+            BigInteger rate =
+                    at(0, side).map(it -> it.form().factor(Affine.PHASE)).orElse(BigInteger.ZERO);
+            rates.put(side, rate.add(rise.factor(Affine.CONSTANT).max(BigInteger.ZERO)));
+        }
+    }
+
+    /** Estimates the terms of a round by the bounds at its start. */
+    Estimator estimator(int round) {
+        Map<Side, Estimate> state = new HashMap<>();
+        if (round != Arithmetic.INIT) {
+            bounds.get(round)
+                    .forEach((side, bound) -> state.put(
+                            side,
+                            new Estimate(
+                                    bound.form(), isOfType(side, bound) ? Set.of() : Set.of(side), bound.origin())));
+        }
+        return new Estimator(arithmetic, policy, round, state);
+    }
+
+    private boolean isOfType(Side side, Estimate bound) {
+        return bound.form().equals(any(side, Origin.COMPUTED).form());
+    }
+
+    Set<Side> sides() {
+        return cells.keySet();
+    }
+
+    Cell cell(Side side) {
+        return Optional.ofNullable(cells.get(side)).orElseThrow();
+    }
+
+    /** The bound at the start of a round; empty if the cell does not exist there. */
+    Optional<Estimate> at(int round, Side side) {
+        return Optional.ofNullable(bounds.get(round).get(side));
+    }
+
+    /** Whether there is a bound at the start of the round that says more than the type. */
+    boolean isBounded(int round, Side side) {
+        return at(round, side).filter(bound -> isOfType(side, bound)).isEmpty();
+    }
+
+    /** By how much it rises in a phase, of itself and not as a copy; 0 if it does not. */
+    BigInteger rate(Side side) {
+        return rates.getOrDefault(side, BigInteger.ZERO);
+    }
+
+    /** The bounds from which the one on this side follows. */
+    Set<Side> used(Side side) {
+        Set<Side> used = new LinkedHashSet<>();
+        bounds.forEach(each -> Optional.ofNullable(each.get(side)).ifPresent(it -> used.addAll(it.used())));
+        return used;
+    }
+}

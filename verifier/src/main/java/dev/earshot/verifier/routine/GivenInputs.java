@@ -1,0 +1,100 @@
+package dev.earshot.verifier.routine;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.ExactFields;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.InitialState;
+import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Lets {@code init} overflow for inputs that {@code given} excludes. This is trusted, unlike the rest of the package.
+ *
+ * <p>{@code given} is tested on the state that {@code init} really leaves, where a sum may have wrapped around into the
+ * allowed range. So only those conjuncts count that read no field which an overflow could change.
+ */
+final class GivenInputs {
+    private GivenInputs() {}
+
+    /** The system in which {@code init} must stay within its types only for the inputs that are given. */
+    static TransitionSystem assumed(Protocol<?> protocol, TransitionSystem system) {
+        InitialState initial = system.initial();
+        List<Function> inputs = initial.input().map(Layout::functions).orElse(List.of());
+        List<Term> conjuncts = system.constraints().stream()
+                .map(constraint -> constraint.at().get(0))
+                .filter(at -> at.defined().stream().noneMatch(Definedness::isInRange))
+                .flatMap(at -> conjuncts(at.formula()))
+                .filter(conjunct -> !fields(conjunct).isEmpty())
+                .toList();
+        if (conjuncts.isEmpty() || initial.defined().stream().noneMatch(each -> isRelaxed(each, inputs))) {
+            return system;
+        }
+        Set<Function> exact =
+                ExactFields.of(protocol).stream().map(Tense.INITIAL::of).collect(Collectors.toSet());
+        Term given = Terms.and(conjuncts.stream()
+                .filter(conjunct -> exact.containsAll(fields(conjunct)))
+                .map(conjunct -> overInputs(system, conjunct))
+                .toList());
+        List<Definedness> defined = initial.defined().stream()
+                .map(each -> isRelaxed(each, inputs) ? each.with(Terms.implies(given, each.condition())) : each)
+                .toList();
+        return new TransitionSystem(
+                system.name(),
+                system.variables(),
+                system.parameters(),
+                system.constraints(),
+                new InitialState(
+                        initial.process(),
+                        initial.input(),
+                        initial.coins(),
+                        initial.values(),
+                        initial.updates(),
+                        defined),
+                system.rounds(),
+                system.presence(),
+                system.assumptions(),
+                system.enforced(),
+                system.claims(),
+                system.terminations());
+    }
+
+    /** A formula about the initial state, as one about the inputs. */
+    static Term overInputs(TransitionSystem system, Term formula) {
+        return Flow.updated(formula, system.initial().updates(), Tense.INITIAL);
+    }
+
+    /** The constructor has no input. Its results are taken for exact, so it must never overflow. */
+    private static boolean isRelaxed(Definedness each, List<Function> inputs) {
+        return each.isInRange() && !Collections.disjoint(Rewriting.functions(each.condition()), inputs);
+    }
+
+    private static List<Function> fields(Term formula) {
+        return Rewriting.functions(formula).stream()
+                .filter(function -> function.role() == Role.INITIAL)
+                .toList();
+    }
+
+    private static Stream<Term> conjuncts(Term formula) {
+        if (formula instanceof Bind all && all.is(Binder.FOR_ALL)) {
+            return conjuncts(all.body()).map(part -> Terms.forAll(all.variables(), part));
+        }
+        return formula instanceof Apply all && all.is(Operator.AND)
+                ? all.arguments().stream().flatMap(GivenInputs::conjuncts)
+                : Stream.of(formula);
+    }
+}

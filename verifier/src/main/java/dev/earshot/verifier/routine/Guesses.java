@@ -1,0 +1,158 @@
+package dev.earshot.verifier.routine;
+
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.obligation.Cell;
+import dev.earshot.verifier.routine.Estimator.Policy;
+import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.StatedClaim.Guidance;
+import dev.earshot.verifier.transition.Tautology;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Makes guesses about cells, and states them as invariants. */
+final class Guesses {
+    /** Starts the ids of the guesses about null. */
+    static final String NOT_NULL = "NOT_NULL";
+
+    private static final String SET = ".set";
+    private static final int TRIES = 64;
+    /** A long must stay below this, and the solver's numbers have no room for larger bounds. */
+    private static final BigInteger LARGEST = BigInteger.ONE.shiftLeft(62);
+
+    private Guesses() {}
+
+    /** The references that {@code init} does not leave null. */
+    static List<Cell> initiallySet(TransitionSystem system, List<Cell> cells) {
+        return cells.stream()
+                .filter(cell -> !cell.isInteger())
+                .filter(cell -> Tautology.isFound(
+                        Flow.updated(
+                                Terms.implies(cell.guard(), cell.term()),
+                                system.initial().updates(),
+                                Tense.NOW),
+                        TRIES))
+                .toList();
+    }
+
+    /** That these references are never null. */
+    static List<Guess> neverNull(TransitionSystem system, List<Cell> references) {
+        Flow flow = new Flow(system);
+        return references.stream()
+                .map(cell -> new Guess(
+                        NOT_NULL + " " + cell.function().name(),
+                        cell,
+                        Collections.nCopies(system.rounds().size(), cell.term()),
+                        flow.sources(List.of(cell.function())).stream()
+                                .map(source -> NOT_NULL + " " + source.name())
+                                .collect(Collectors.toSet()),
+                        List.of(),
+                        "",
+                        " is set"))
+                .toList();
+    }
+
+    /** The bounds that the analysis finds for these integers, where they say more than the types. */
+    static List<Guess> bounds(TransitionSystem system, List<Cell> integers, Policy policy) {
+        Arithmetic arithmetic = new Arithmetic(system, invariant -> true);
+        BoundAnalysis analysis = new BoundAnalysis(arithmetic, policy, integers);
+        List<Guess> guesses = new ArrayList<>();
+        for (Side side : analysis.sides()) {
+            bound(arithmetic, analysis, policy, side).ifPresent(guesses::add);
+        }
+        return guesses;
+    }
+
+    private static Optional<Guess> bound(Arithmetic arithmetic, BoundAnalysis analysis, Policy policy, Side side) {
+        Symbols symbols = arithmetic.symbols();
+        Cell cell = analysis.cell(side);
+        List<Term> conditions = new ArrayList<>();
+        List<Affine> forms = new ArrayList<>();
+        for (int round = 0; round < arithmetic.system().rounds().size(); round++) {
+            Optional<Affine> form = analysis.at(round, side).map(Estimate::form);
+            // the name of a bound holds in all rounds
+            if (!analysis.isBounded(round, side) || form.filter(Guesses::isHuge).isPresent()) {
+                return Optional.empty();
+            }
+            form.ifPresent(forms::add);
+            conditions.add(form.map(it -> Terms.le(Terms.mul(side.sign(), cell.term()), symbols.term(it)))
+                    .orElse(Literal.FALSE));
+        }
+        String text = symbols.text(
+                forms.stream().reduce(Affine::max).orElse(Affine.ZERO).times(BigInteger.valueOf(side.sign())));
+        return Optional.of(new Guess(
+                policy + " " + side,
+                cell,
+                conditions,
+                analysis.used(side).stream().map(it -> policy + " " + it).collect(Collectors.toSet()),
+                arithmetic.consulted(),
+                side.sign() < 0 ? text + " <= " : "",
+                side.sign() > 0 ? " <= " + text : ""));
+    }
+
+    private static boolean isHuge(Affine form) {
+        return form.factor(Affine.CONSTANT).abs().compareTo(LARGEST) > 0
+                || form.factors().stream().skip(1).anyMatch(factor -> factor.bitLength() > Integer.SIZE + Short.SIZE);
+    }
+
+    /** An invariant for each cell, with the guesses that it states. */
+    static Map<StatedClaim, List<Guess>> stated(TransitionSystem system, Collection<Guess> guesses) {
+        Map<Cell, List<Guess>> byCell =
+                guesses.stream().collect(Collectors.groupingBy(Guess::cell, LinkedHashMap::new, Collectors.toList()));
+        Set<String> taken = new HashSet<>(system.stated());
+        system.terminations().forEach(chain -> taken.add(chain.name()));
+        CodePlace code = system.rounds().get(0).where();
+        Map<StatedClaim, List<Guess>> claims = new LinkedHashMap<>();
+        byCell.forEach((cell, own) -> {
+            List<StatedClaim.At> at = IntStream.range(0, system.rounds().size())
+                    .mapToObj(round -> new StatedClaim.At(round, formula(cell, own, round), List.of()))
+                    .toList();
+            Guidance guidance = new Guidance(false, Optional.of(own.get(0).using()), List.of(), List.of());
+            CodePlace where = new CodePlace(code.file(), 0, code.packageName());
+            claims.put(new StatedClaim(StatedClaim.Kind.INVARIANT, name(cell, own, taken), where, at, guidance), own);
+        });
+        return claims;
+    }
+
+    /** Whether an invariant that the author did not state is one of the bounds. */
+    static boolean isBound(StatedClaim found) {
+        return found.guidance().using().isPresent()
+                && found.at().stream()
+                        .anyMatch(at -> Rewriting.contains(at.formula(), part -> part.sort() == Sort.INT));
+    }
+
+    /** What guesses about a cell say at the start of a round. */
+    static Term formula(Cell cell, List<Guess> own, int round) {
+        return cell.everywhere(
+                Terms.and(own.stream().map(it -> it.conditions().get(round)).toList()));
+    }
+
+    private static String name(Cell cell, List<Guess> own, Set<String> taken) {
+        String function = cell.function().name();
+        String field = cell.isInteger() ? function : function.substring(0, function.lastIndexOf(SET));
+        String name = own.stream().map(Guess::before).collect(Collectors.joining())
+                + field
+                + own.stream().map(Guess::after).collect(Collectors.joining());
+        String unique = name;
+        for (int i = 2; !taken.add(unique); i++) {
+            unique = name + " (" + i + ")";
+        }
+        return unique;
+    }
+}

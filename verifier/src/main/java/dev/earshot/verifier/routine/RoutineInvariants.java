@@ -1,0 +1,149 @@
+package dev.earshot.verifier.routine;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.obligation.Cell;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.routine.Estimator.Policy;
+import dev.earshot.verifier.session.RecordInvariants;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Adds to a system the invariants that its author need not state: what the constructors of records ensure, which
+ * references are never null, and bounds on integers. Each is added only if an obligation needs it and a proof of it was
+ * found. The choice is not trusted: what is added has obligations like any other invariant.
+ */
+public final class RoutineInvariants {
+    /**
+     * One kind of guesses, with the obligations that they may close.
+     *
+     * @param name starts the ids of its guesses
+     * @param guesses for the system with what earlier stages have added
+     */
+    private record Stage(String name, List<Need> needs, Function<TransitionSystem, List<Guess>> guesses) {}
+
+    private final TransitionSystem system;
+    private final List<StatedClaim> ofConstructors;
+    private final List<Stage> stages = new ArrayList<>();
+
+    private RoutineInvariants(TransitionSystem system, List<StatedClaim> ofConstructors) {
+        this.system = system;
+        this.ofConstructors = ofConstructors;
+        List<Cell> cells = Cell.ofState(system);
+        List<Cell> references = Guesses.initiallySet(system, cells);
+        List<Cell> integers = cells.stream().filter(Cell::isInteger).toList();
+        if (references.isEmpty() && integers.isEmpty()) {
+            return;
+        }
+        Flow flow = new Flow(system);
+        List<Obligation> operations = Obligations.ofOperations(system);
+        List<Need> ofNull = Need.reading(references, Obligation.Kind.DEFINED, operations, flow);
+        stages.add(new Stage(Guesses.NOT_NULL, ofNull, known -> Guesses.neverNull(known, references)));
+        List<Need> ofRange = Need.reading(integers, Obligation.Kind.IN_RANGE, operations, flow);
+        boolean isAltered =
+                system.rounds().stream().anyMatch(round -> round.arrival().isPresent());
+        for (Policy policy : Policy.values()) {
+            if (policy != Policy.TRUSTING || isAltered) {
+                stages.add(new Stage(
+                        policy.name(),
+                        ofRange,
+                        known -> Guesses.bounds(known, Need.sources(ofRange, integers, flow), policy)));
+            }
+        }
+        stages.removeIf(stage -> stage.needs().isEmpty());
+    }
+
+    /** Prepares the search for a system that was read of the protocol. It needs no solver. */
+    public static RoutineInvariants of(Reader reader, Protocol<?> protocol, TransitionSystem system) {
+        return DeepStack.call(
+                () -> new RoutineInvariants(GivenInputs.assumed(protocol, system), reader.guesses(protocol, system)));
+    }
+
+    /** The system with the invariants that are {@link #chosen}. */
+    public static TransitionSystem added(Reader reader, Protocol<?> protocol, TransitionSystem system, Prover prover) {
+        RoutineInvariants routine = of(reader, protocol, system);
+        return routine.with(routine.chosen(prover));
+    }
+
+    /** What a report says of the bounds that were added to a system, if there are any. */
+    public static List<String> notes(TransitionSystem system) {
+        List<String> bounds = system.presence().stream()
+                .filter(Guesses::isBound)
+                .map(claim -> "\"" + claim.name() + "\"")
+                .toList();
+        return bounds.isEmpty()
+                ? List.of()
+                : List.of("verify has found " + String.join(", ", bounds) + " to rule out overflow within the limits"
+                        + " that engines enforce: rounds below 2^30, and n and parameters up to 2^24");
+    }
+
+    /** The system without additions. The choice depends on this, on {@link #guesses} and on the prover's settings. */
+    public TransitionSystem system() {
+        return system;
+    }
+
+    /** What the constructors of records suggest. */
+    public List<StatedClaim> guesses() {
+        return ofConstructors;
+    }
+
+    /** Whether it is evident that nothing would be chosen. */
+    public boolean isNeedless() {
+        return ofConstructors.isEmpty() && stages.isEmpty();
+    }
+
+    /** Searches with the solver; the result is an argument for {@link #with}. */
+    public List<String> chosen(Prover prover) {
+        return isNeedless() ? List.of() : DeepStack.call(() -> choose(prover));
+    }
+
+    private List<String> choose(Prover prover) {
+        TransitionSystem known = RecordInvariants.added(system, ofConstructors, prover);
+        List<String> chosen = new ArrayList<>();
+        ofConstructors.stream().filter(known.presence()::contains).forEach(guess -> chosen.add(guess.name()));
+        Selection selection = new Selection(known, prover);
+        for (Stage stage : stages) {
+            List<Need> open = selection.open(stage.needs());
+            List<Guess> guesses =
+                    open.isEmpty() ? List.of() : selection.among(stage.guesses().apply(known), open);
+            if (!guesses.isEmpty()) {
+                guesses.forEach(guess -> chosen.add(guess.id()));
+                known = withGuesses(known, guesses);
+                selection = new Selection(known, prover);
+            }
+        }
+        return chosen;
+    }
+
+    /** The system with what was chosen. It needs no solver. */
+    public TransitionSystem with(List<String> chosen) {
+        return chosen.isEmpty() ? system : DeepStack.call(() -> replayed(chosen));
+    }
+
+    private TransitionSystem replayed(List<String> chosen) {
+        TransitionSystem known = system.withFound(ofConstructors.stream()
+                .filter(guess -> chosen.contains(guess.name()))
+                .toList());
+        for (Stage stage : stages) {
+            if (chosen.stream().anyMatch(id -> id.startsWith(stage.name() + " "))) {
+                known = withGuesses(
+                        known,
+                        stage.guesses().apply(known).stream()
+                                .filter(guess -> chosen.contains(guess.id()))
+                                .toList());
+            }
+        }
+        return known;
+    }
+
+    private static TransitionSystem withGuesses(TransitionSystem known, List<Guess> guesses) {
+        return known.withFound(List.copyOf(Guesses.stated(known, guesses).keySet()));
+    }
+}

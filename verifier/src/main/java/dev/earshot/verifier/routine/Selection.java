@@ -1,0 +1,147 @@
+package dev.earshot.verifier.routine;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Selects the guesses that close open obligations and are proved to be invariants. Every proof gets only a glance. */
+final class Selection {
+    private final TransitionSystem system;
+    private final Prover prover;
+    private final Set<String> stated;
+    private final Map<String, Obligation> operations = new HashMap<>();
+    private final Map<Sequent, Boolean> tried = new HashMap<>();
+
+    Selection(TransitionSystem system, Prover prover) {
+        this.system = system;
+        this.prover = prover;
+        Obligations.ofOperations(system).forEach(each -> operations.put(each.name(), each));
+        this.stated = system.claims().stream().map(StatedClaim::name).collect(Collectors.toSet());
+    }
+
+    /** Those that are not proved without more invariants, as obligations of this system. */
+    List<Need> open(List<Need> needs) {
+        return needs.stream()
+                .map(need -> new Need(
+                        Objects.requireNonNull(operations.get(need.obligation().name())), need.functions()))
+                .filter(need -> !closes(List.of(), need.obligation()))
+                .toList();
+    }
+
+    /** Whether the obligation is proved if these guesses are true. */
+    private boolean closes(List<Guess> guesses, Obligation obligation) {
+        Sequent sequent = obligation.alternatives().get(0);
+        List<Labelled> all = new ArrayList<>(sequent.hypotheses());
+        int round = obligation.round();
+        boolean isStep = Rewriting.functions(sequent.goal().formula()).stream()
+                .anyMatch(function -> function.role() == Role.STATE_PRIMED);
+        for (Guess guess : guesses) {
+            all.add(new Labelled(guess.id(), Guesses.formula(guess.cell(), List.of(guess), round)));
+            if (isStep) {
+                Term next = Guesses.formula(
+                        guess.cell(),
+                        List.of(guess),
+                        (round + 1) % system.rounds().size());
+                all.add(new Labelled(guess.id() + ", after", system.after(round, next)));
+            }
+        }
+        // invariants about quorums can use up a glance, and are rarely needed here
+        List<Labelled> simple = all.stream()
+                .filter(each -> !stated.contains(each.label()) || isSimple(each.formula()))
+                .toList();
+        return isProved(new Sequent(sequent.name(), simple, sequent.goal()))
+                || isProved(new Sequent(sequent.name(), all, sequent.goal()));
+    }
+
+    private static boolean isSimple(Term formula) {
+        Predicate<Term> isHard = part -> (part instanceof Bind bind && !bind.is(Binder.FOR_ALL))
+                || (part instanceof Apply not && not.is(Operator.NOT) && not.argument(0) instanceof Bind);
+        return !Rewriting.contains(formula, isHard);
+    }
+
+    private boolean isProved(Sequent sequent) {
+        return tried.computeIfAbsent(sequent, it -> {
+            List<Labelled> counterexample = new ArrayList<>(it.hypotheses());
+            counterexample.add(new Labelled("not the goal", Terms.not(it.goal().formula())));
+            return prover.contradictory(it.name(), counterexample);
+        });
+    }
+
+    /** Few guesses that are inductive together, and close those obligations that any can; in the given order. */
+    List<Guess> among(List<Guess> guesses, List<Need> open) {
+        List<Guess> left = new ArrayList<>(guesses);
+        while (true) {
+            List<Guess> needed = needed(left, open);
+            if (needed.isEmpty() || !left.removeAll(unproved(needed))) {
+                return needed;
+            }
+        }
+    }
+
+    private List<Guess> needed(List<Guess> guesses, List<Need> open) {
+        Set<String> ids = new HashSet<>();
+        for (Need need : open) {
+            List<Guess> enough = new ArrayList<>(guesses);
+            enough.removeIf(guess -> !need.functions().contains(guess.cell().function()));
+            if (enough.isEmpty() || !closes(enough, need.obligation())) {
+                continue;
+            }
+            // those that bring others with them are the first to be tried without
+            enough.sort(Comparator.comparing(guess -> Set.of(guess.id()).containsAll(guess.needs())));
+            for (Guess guess : List.copyOf(enough)) {
+                List<Guess> others =
+                        enough.stream().filter(it -> !it.equals(guess)).toList();
+                if (!ids.contains(guess.id()) && closes(others, need.obligation())) {
+                    enough.remove(guess);
+                }
+            }
+            enough.forEach(guess -> ids.add(guess.id()));
+        }
+        for (int known = 0; known < ids.size(); ) {
+            known = ids.size();
+            guesses.stream()
+                    .filter(guess -> ids.contains(guess.id()))
+                    .toList()
+                    .forEach(guess -> ids.addAll(guess.needs()));
+        }
+        return guesses.stream().filter(guess -> ids.contains(guess.id())).toList();
+    }
+
+    /** The guesses whose invariants have an obligation that is not proved, given all of them. */
+    private Set<Guess> unproved(List<Guess> guesses) {
+        Map<StatedClaim, List<Guess>> claims = Guesses.stated(system, guesses);
+        List<Obligation> obligations = Obligations.of(system.withFound(List.copyOf(claims.keySet())));
+        Set<Guess> unproved = new LinkedHashSet<>();
+        claims.forEach((claim, own) -> {
+            if (!obligations.stream()
+                    .filter(each -> each.claim().equals(claim.name()))
+                    .allMatch(each -> isProved(each.alternatives().get(0)))) {
+                unproved.addAll(own);
+            }
+        });
+        return unproved;
+    }
+}
