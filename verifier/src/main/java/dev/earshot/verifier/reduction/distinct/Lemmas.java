@@ -107,6 +107,7 @@ public final class Lemmas {
                 ways.add(byExtreme(values, false));
             }
         }
+        ways.add(new Way("giving each holder its own value", oneEach()));
         ways.add(new Way("naming up to " + (FEW + 1) + " values", naming()));
         return ways;
     }
@@ -158,6 +159,14 @@ public final class Lemmas {
         return all.stream()
                 .filter(others -> others.sort().equals(values.sort()) && others.size() != values.size())
                 .toList();
+    }
+
+    /** Not where a quantifier says who the holders are, since a count of them would need a name for it. */
+    private Term oneEach() {
+        return Terms.and(all.stream()
+                .filter(values -> !Rewriting.contains(values.holders().holds(), Bind.class::isInstance))
+                .map(values -> closed(values.oneEach()))
+                .toList());
     }
 
     private Term naming() {

@@ -19,6 +19,7 @@ import dev.earshot.verifier.formula.Holders;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +57,23 @@ record Values(Term size, Holders holders) {
     Term counted(int k) {
         List<Var> some = processes(k + 1);
         return or(lt(integer(k), size), forAll(some, not(differ(some))));
+    }
+
+    /**
+     * There are at most as many as holders, and as many exactly if no two holders have one value: the map from holders to
+     * values is onto, and between finite sets of one size such a map is one-to-one.
+     */
+    Term oneEach() {
+        Var p = Var.fresh("p", Sort.PID);
+        Term many = Terms.count(p, holders.holds(p));
+        List<Var> two = processes(2);
+        Term shared = and(
+                holders.holds(two.get(0)),
+                holders.holds(two.get(1)),
+                not(eq(two.get(0), two.get(1))),
+                eq(holders.value(two.get(0)), holders.value(two.get(1))));
+        Term some = exists(two, shared);
+        return and(le(size, many), or(le(many, size), some), or(lt(size, many), not(some)));
     }
 
     /** If the others hold all these values but at most k, there are at most k more than of theirs. */

@@ -122,7 +122,7 @@ class ValueCountsTest {
             assertThat(groups).as(way.name()).allMatch(group -> Evaluator.holds(way.lemmas(), group));
         }
 
-        assertThat(kinds).containsExactly("bounding", "comparing", "naming", "setting");
+        assertThat(kinds).containsExactly("bounding", "comparing", "giving", "naming", "setting");
     }
 
     /** The mutants are the same lemmas, said of a number that is too large or too small. */
@@ -141,6 +141,8 @@ class ValueCountsTest {
         assertThat(List.of(
                         more.bounded(),
                         less.bounded(),
+                        more.oneEach(),
+                        less.oneEach(),
                         more.named(0),
                         more.named(2),
                         less.counted(0),
