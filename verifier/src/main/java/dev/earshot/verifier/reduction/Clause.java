@@ -14,10 +14,12 @@ import java.util.List;
  * @param matrix without binders
  * @param patterns alternatives; an instance is made when all terms of one alternative match; none if there are no
  *     variables
+ * @param weight by how many generations an instance is younger than the terms that trigger it; the solver puts off
+ *     instances of late generations
  * @hidden
  */
 @Internal
-public record Clause(String origin, List<Var> variables, Term matrix, List<List<Term>> patterns) {
+public record Clause(String origin, List<Var> variables, Term matrix, List<List<Term>> patterns, int weight) {
     /** The clause of these parts. */
     public Clause {
         variables = List.copyOf(variables);
@@ -26,6 +28,11 @@ public record Clause(String origin, List<Var> variables, Term matrix, List<List<
             throw new IllegalArgumentException(
                     "clause " + origin + " over " + variables + " has the patterns " + patterns);
         }
+    }
+
+    /** A clause of weight 1. */
+    public Clause(String origin, List<Var> variables, Term matrix, List<List<Term>> patterns) {
+        this(origin, variables, matrix, patterns, 1);
     }
 
     /** The clause as a formula. */

@@ -35,14 +35,14 @@ public final class Clauses {
     private int skolems;
     private int proxies;
 
-    private Clauses(Tier tier) {
+    private Clauses(Tier tier, Sets sets) {
         this.tier = tier;
-        this.sets = new Sets(tier);
+        this.sets = sets;
     }
 
     /** The clauses of a leaf. */
     public static List<Clause> of(Leaf leaf, Tier tier) {
-        Clauses result = new Clauses(tier);
+        Clauses result = new Clauses(tier, new Sets(tier, leaf.senders()));
         for (Labelled hypothesis : leaf.hypotheses()) {
             result.add(hypothesis.label(), NormalForm.of(hypothesis.formula()));
         }

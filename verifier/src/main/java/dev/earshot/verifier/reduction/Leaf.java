@@ -3,6 +3,7 @@ package dev.earshot.verifier.reduction;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.List;
 
 /**
@@ -10,13 +11,19 @@ import java.util.List;
  *
  * @param path which part of the goal in which cases, with which witnesses, from the outside in
  * @param sequent over plain sorts, hypotheses and goal in negation normal form
+ * @param senders what the whole sequent tells of altered messages
  * @hidden
  */
 @Internal
-public record Leaf(List<String> path, Sequent sequent) implements Task {
+public record Leaf(List<String> path, Sequent sequent, Senders senders) implements Task {
     /** The leaf of these parts. */
     public Leaf {
         path = List.copyOf(path);
+    }
+
+    /** A leaf in which no message is altered. */
+    public Leaf(List<String> path, Sequent sequent) {
+        this(path, sequent, Senders.unaltered());
     }
 
     /** What could not be proved, for people: the goal and where it comes from. */

@@ -21,6 +21,7 @@ import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What holds of the sizes of all sets of processes.
@@ -36,6 +37,8 @@ final class SetAxioms {
     private static final Var E = Var.fresh("e", Sort.PID);
     private static final Var F = Var.fresh("f", Sort.PID);
 
+    private static final int PUT_OFF = 3;
+
     private SetAxioms() {}
 
     static List<Clause> ofAllSets(Tier tier) {
@@ -50,8 +53,15 @@ final class SetAxioms {
         axioms.add(new Clause("co-elem", List.of(E, S), or(in(E, S), lt(card(S), n())), all));
         Term inside = witness("member", S);
         Term outside = witness("outsider", S);
-        axioms.add(axiom("wit", List.of(S), or(le(card(S), integer(0)), in(inside, S)), card(S)));
-        axioms.add(axiom("co-wit", List.of(S), or(ge(card(S), n()), not(in(outside, S))), card(S)));
+        Clause member = axiom("wit", List.of(S), or(le(card(S), integer(0)), in(inside, S)), card(S));
+        Clause outsider = axiom("co-wit", List.of(S), or(ge(card(S), n()), not(in(outside, S))), card(S));
+        if (tier.isBySenders()) {
+            // the first two are all that most thresholds need
+            Stream.concat(Stream.of(member, outsider), ofTwoSets().stream().limit(tier == Tier.NARROW ? 2 : 4))
+                    .forEach(axiom -> axioms.add(ofCompared(axiom)));
+            return axioms;
+        }
+        axioms.addAll(List.of(member, outsider));
         if (tier == Tier.TRIPLES) {
             axioms.addAll(List.of(larger(), union()));
             axioms.addAll(ofThreeSets());
@@ -66,6 +76,19 @@ final class SetAxioms {
             axioms.addAll(ofThreeSets());
         }
         return axioms;
+    }
+
+    /** The mark of the sets that are compared with each other, in the tiers that go by senders. It says nothing. */
+    static Term isCompared(Term set) {
+        return apply(Triggers.seed(Sets.SET), set);
+    }
+
+    /** The same axiom, used for marked sets only. Its witnesses lead to further sets, which are put off. */
+    private static Clause ofCompared(Clause axiom) {
+        List<Term> pattern =
+                new ArrayList<>(axiom.variables().contains(E) ? axiom.patterns().get(0) : List.of());
+        axiom.variables().stream().filter(it -> it.sort() == Sets.SET).forEach(set -> pattern.add(isCompared(set)));
+        return new Clause(axiom.origin(), axiom.variables(), axiom.matrix(), List.of(pattern), PUT_OFF);
     }
 
     /** A set that is larger than another has a member outside it. */

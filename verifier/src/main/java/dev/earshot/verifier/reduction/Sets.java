@@ -11,6 +11,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.senders.Bound;
+import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,8 +43,14 @@ final class Sets {
     /** The sets that are compared with a small number, and with which. */
     private final Set<List<Object>> few = new HashSet<>();
 
-    Sets(Tier tier) {
+    /** The bounds without parameters that were stated. */
+    private final Set<Bound> stated = new HashSet<>();
+
+    private final Senders senders;
+
+    Sets(Tier tier, Senders senders) {
         this.tier = tier;
+        this.senders = senders;
     }
 
     /** The term with the sizes of sets in the place of counts. */
@@ -186,6 +194,40 @@ final class Sets {
         if (!tier.isOfWholes()) {
             structure(made, parameters, skeleton);
         }
+        if (tier.isBySenders()) {
+            bySenders(made, parameters, skeleton);
+        }
+    }
+
+    /** Relates the set to a few others that are chosen for it, or marks it to be compared with all marked sets. */
+    private void bySenders(Term made, List<Var> parameters, Term skeleton) {
+        Term before = Rewriting.replace(skeleton, (function, at) -> Terms.apply(Triggers.before(function), at));
+        if (tier == Tier.NARROW && before != skeleton) {
+            bound(made, parameters, new Bound(List.of(before), List.of(skeleton)));
+            bound(made, parameters, new Bound(List.of(skeleton), List.of(before)));
+        } else if (Senders.heard(skeleton, holes.element).isEmpty()) {
+            fact(made, parameters, SetAxioms.isCompared(made));
+        }
+        senders.bounds(skeleton, holes.element).forEach(bound -> bound(made, parameters, bound));
+    }
+
+    /** The bound holds, or a process is an exception. A function of its own gives that process for all parameters. */
+    private void bound(Term made, List<Var> parameters, Bound bound) {
+        Term holds = bound.holds(this::size);
+        Term exception = bound.exception();
+        List<Var> used = parameters.stream()
+                .filter(it -> holds.free().contains(it) || exception.free().contains(it))
+                .toList();
+        if (used.isEmpty() && !stated.add(bound)) {
+            return;
+        }
+        Function witness = Function.of(
+                "exception " + definitions.size(), used.stream().map(Var::sort).toList(), Sort.PID, Role.SKOLEM);
+        Term process = Terms.apply(witness, List.copyOf(used));
+        fact(
+                made,
+                used.isEmpty() ? used : parameters,
+                Terms.or(holds, Rewriting.substitute(exception, holes.element, process)));
     }
 
     /** Where a size is compared with 1 or 2, the members are told apart one by one: "at most one" is "no two". */

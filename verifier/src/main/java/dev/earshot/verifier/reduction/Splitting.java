@@ -17,6 +17,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.distinct.Lemmas;
 import dev.earshot.verifier.reduction.distinct.ValueCounts;
+import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,19 +37,35 @@ public final class Splitting {
     /** How many disjunctions in a row are split into cases. */
     private static final int DEPTH = 3;
 
+    /** The rank of an existential over values. */
+    private static final int OVER_VALUES = 4;
+
     private static final String DISTINCT = "meaning of distinct";
 
     private final String name;
     private final ValueCounts valueCounts;
+    private final Senders senders;
+    private final boolean hasCases;
     private int constants;
 
-    private Splitting(String name, ValueCounts valueCounts) {
+    private Splitting(String name, ValueCounts valueCounts, Senders senders, boolean hasCases) {
+        this.hasCases = hasCases;
+        this.senders = senders;
         this.name = name;
         this.valueCounts = valueCounts;
     }
 
     /** The tasks that together prove the sequent; none if it is trivial. */
     public static List<Task> tasks(Sequent plain) {
+        return tasks(plain, true);
+    }
+
+    /**
+     * The same, with or without cases.
+     *
+     * @param hasCases if not, hypotheses are split only where a witness is to be guessed from them
+     */
+    public static List<Task> tasks(Sequent plain, boolean hasCases) {
         Naming naming = new Naming();
         List<Labelled> hypotheses = new ArrayList<>();
         ValueCounts valueCounts = new ValueCounts(new Naming.Alpha()::canonical, naming::named);
@@ -57,8 +74,10 @@ public final class Splitting {
             hypotheses.add(new Labelled(hypothesis.label(), naming.named(hypothesis.formula())));
         }
         Term goal = naming.named(inlined.goal().formula());
+        Senders senders =
+                new Senders(inlined.hypotheses().stream().map(Labelled::formula).toList(), naming::named);
         hypotheses.addAll(naming.definitions());
-        Splitting splitting = new Splitting(plain.name(), valueCounts);
+        Splitting splitting = new Splitting(plain.name(), valueCounts, senders, hasCases);
         ProofContext start = new ProofContext(List.of(), List.of(), DEPTH);
         for (Labelled hypothesis : hypotheses) {
             start = splitting.assume(start, hypothesis.label(), NormalForm.of(hypothesis.formula()));
@@ -136,7 +155,8 @@ public final class Splitting {
         if (formula instanceof Apply apply && apply.is(Operator.OR)) {
             return disjunction(now, goal.label(), apply.arguments());
         }
-        return cases(now, new Labelled(goal.label(), formula));
+        Labelled atom = new Labelled(goal.label(), formula);
+        return hasCases || rank(formula) == OVER_VALUES ? cases(now, atom) : List.of(solved(now, atom));
     }
 
     private List<Task> disjunction(ProofContext now, String label, List<Term> disjuncts) {
@@ -166,7 +186,7 @@ public final class Splitting {
 
     private static int rank(Term disjunct) {
         if (disjunct instanceof Bind bind && bind.is(Binder.EXISTS)) {
-            return isOverValues(Existentials.overValues(bind)) ? 4 : 2;
+            return isOverValues(Existentials.overValues(bind)) ? OVER_VALUES : 2;
         }
         if (!NormalForm.isQuantified(disjunct)) {
             return 0;
@@ -224,7 +244,7 @@ public final class Splitting {
     }
 
     private Leaf leaf(ProofContext now, Labelled goal) {
-        return new Leaf(now.path(), new Sequent(name, now.hypotheses(), goal));
+        return new Leaf(now.path(), new Sequent(name, now.hypotheses(), goal), senders);
     }
 
     private Task choice(ProofContext now, Labelled goal, Bind values) {

@@ -1,28 +1,52 @@
 package dev.earshot.verifier.reduction;
 
+import java.util.Set;
+
 /** How many instances a proof attempt may make. */
 public enum Tier {
-    /** Enough nearly always. */
-    LEAN,
+    /** All sets are compared with each other, and with the parts that they are made of. */
+    LEAN(Feature.PARTS),
     /** Sets are compared with each other only, and not with the parts that they are made of. */
-    WHOLE,
+    WHOLE(Feature.FURTHER),
     /** Sets as wholes, three at a time, and little else: for quorums whose intersection outnumbers the liars. */
     TRIPLES,
     /**
      * As {@link #WHOLE}, and patterns of several terms match at once. Z3 puts them off otherwise, and misses long
      * chains.
      */
-    EAGER,
+    EAGER(Feature.FURTHER),
     /** Also: three sets may be compared at once, and every value that comes up is tried, not only those at hand. */
-    RICH;
+    RICH(Feature.PARTS, Feature.FURTHER),
+    /** Counts of messages are bounded by sets of senders, and only these are compared: for thresholds. */
+    SENDERS(Feature.BY_SENDERS, Feature.FURTHER),
+    /** As {@link #SENDERS}, but a set after the round is compared only with the same set before it. */
+    NARROW(Feature.BY_SENDERS);
+
+    private enum Feature {
+        PARTS,
+        FURTHER,
+        BY_SENDERS
+    }
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Set<Feature> features;
+
+    Tier(Feature... features) {
+        this.features = Set.of(features);
+    }
 
     /** Whether sets are compared without their parts. */
     boolean isOfWholes() {
-        return this == WHOLE || this == EAGER || this == TRIPLES;
+        return !features.contains(Feature.PARTS);
     }
 
     /** Whether more processes are looked at than the sequent names. */
     boolean looksFurther() {
-        return this == WHOLE || this == EAGER || this == RICH;
+        return features.contains(Feature.FURTHER);
+    }
+
+    /** Whether the parts of mailboxes are bounded by sets of senders, and compared with no other set. */
+    boolean isBySenders() {
+        return features.contains(Feature.BY_SENDERS);
     }
 }

@@ -33,6 +33,14 @@ final class Triggers {
         return function.role() == Role.STATE_PRIMED || function.role() == Role.OPERATOR;
     }
 
+    /** Of a field after the round, the field before it; any other function itself. */
+    static Function before(Function function) {
+        String name = function.name();
+        return function.role() == Role.STATE_PRIMED && name.endsWith("'")
+                ? function.as(name.substring(0, name.length() - 1), Role.STATE)
+                : function;
+    }
+
     /** The mark of terms of this sort that clauses are to be used for. */
     static Function seed(Sort sort) {
         return Function.of("seed " + sort, List.of(sort), Sort.BOOL, Role.SEED);
@@ -125,12 +133,7 @@ final class Triggers {
             for (Apply apply : applications) {
                 if (apply.free().contains(variable)) {
                     all.add(apply);
-                    Function function = (Function) apply.symbol();
-                    if (function.role() == Role.STATE_PRIMED && function.name().endsWith("'")) {
-                        String name =
-                                function.name().substring(0, function.name().length() - 1);
-                        all.add(Terms.apply(function.as(name, Role.STATE), apply.arguments()));
-                    }
+                    all.add(Terms.apply(before((Function) apply.symbol()), apply.arguments()));
                 }
             }
         }

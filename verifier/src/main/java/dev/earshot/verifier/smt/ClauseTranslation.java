@@ -59,7 +59,7 @@ final class ClauseTranslation {
         return kept(context.mkForall(
                 variables,
                 truth(clause.matrix()),
-                1,
+                clause.weight(),
                 patterns,
                 null,
                 name == null ? null : context.mkSymbol(name),

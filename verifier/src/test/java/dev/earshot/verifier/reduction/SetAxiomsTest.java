@@ -18,6 +18,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The axioms of sets against their meaning: random concrete sets, sizes by counting, witnesses by search. */
@@ -107,6 +109,68 @@ class SetAxiomsTest {
     }
 
     @Test
+    void the_tiers_that_go_by_senders_have_no_other_axioms_of_all_sets() {
+        Stream<String> known =
+                SetAxioms.ofAllSets(Tier.LEAN).stream().map(it -> it.formula().toString());
+
+        assertThat(Stream.of(Tier.SENDERS, Tier.NARROW).flatMap(tier -> SetAxioms.ofAllSets(tier).stream()))
+                .extracting(it -> it.formula().toString())
+                .isSubsetOf(known.toList());
+    }
+
+    private static final Function SAID = Function.of("said", List.of(Sort.PID, Sort.PID), Sort.INT, Role.ENVIRONMENT);
+    private static final Function X_AFTER = Function.of("x'", List.of(Sort.PID), Sort.INT, Role.STATE_PRIMED);
+
+    /** What is said of counts of altered messages, from hypotheses that are false in the structures of this test. */
+    private static List<Term> bySenders(boolean withExceptions) {
+        Var p = Var.fresh("p", Sort.PID);
+        Var q = Var.fresh("q", Sort.PID);
+        Term unaltered = Terms.forAll(List.of(p, q), Terms.eq(apply(SAID, p, q), apply(X, q)));
+        Term fewLie = Terms.le(Terms.count(q, Terms.and(apply(FLAG, q), apply(HO, q, q))), Terms.integer(1));
+        Term manyAreHeard = Terms.le(Terms.integer(2), Terms.count(q, apply(HO, q, q)));
+        Sets sets =
+                new Sets(Tier.NARROW, new Senders(List.of(unaltered, fewLie, manyAreHeard), UnaryOperator.identity()));
+        counts().forEach(sets::withoutCounts);
+        sets.withoutCounts(Terms.count(q, Terms.and(apply(HO, p, q), Terms.eq(apply(SAID, p, q), apply(X, p)))));
+        sets.withoutCounts(Terms.count(q, Terms.eq(apply(X_AFTER, q), apply(X, p))));
+        Map<Function, Clause> members = members(sets.definitions());
+        List<Function> exceptions = new ArrayList<>();
+        List<Term> meanings = new ArrayList<>();
+        for (Clause clause : sets.definitions()) {
+            List<Function> functions = List.copyOf(Rewriting.functions(clause.matrix()));
+            functions.stream().filter(it -> it.role() == Role.SKOLEM).forEach(exceptions::add);
+            if (functions.stream().noneMatch(it -> it.role() == Role.SEED)) {
+                Var w = Var.fresh("w", Sort.PID);
+                Term meant = withCounts(withWitness(clause.matrix(), any -> w), members);
+                meanings.add(Terms.forAll(
+                        clause.variables(), withExceptions ? Terms.exists(w, meant) : Terms.forAll(w, meant)));
+                assertThat(exceptionsDependOnAll(clause)).as(clause.toString()).isTrue();
+            }
+        }
+        assertThat(exceptions).hasSizeGreaterThan(20).doesNotHaveDuplicates();
+        return meanings;
+    }
+
+    private static boolean exceptionsDependOnAll(Clause clause) {
+        return !Rewriting.contains(
+                clause.matrix(),
+                part -> part instanceof Apply apply
+                        && apply.symbol() instanceof Function function
+                        && function.role() == Role.SKOLEM
+                        && !part.free().equals(clause.matrix().free()));
+    }
+
+    @Test
+    void what_is_said_of_mailboxes_and_their_senders_holds_whoever_lies_and_not_without_the_exceptions() {
+        Term right = Terms.and(bySenders(true));
+        Term wrong = Terms.and(bySenders(false));
+
+        assertThat(LongStream.range(0, 40).mapToObj(SetAxiomsTest::state))
+                .allMatch(state -> Evaluator.holds(right, state))
+                .anyMatch(state -> !Evaluator.holds(wrong, state));
+    }
+
+    @Test
     void a_false_axiom_is_caught() {
         Var s = Var.fresh("s", Sets.SET);
         Var t = Var.fresh("t", Sets.SET);
@@ -144,7 +208,7 @@ class SetAxiomsTest {
 
     @Test
     void what_is_said_of_the_sets_of_counts_holds() {
-        Sets sets = new Sets(Tier.LEAN);
+        Sets sets = new Sets(Tier.LEAN, Senders.unaltered());
         for (Term count : counts()) {
             sets.withoutCounts(count);
         }
@@ -189,7 +253,7 @@ class SetAxiomsTest {
 
     /** What is said of members where a size is compared with a small number, with other numbers in it if asked for. */
     private static List<Term> few(int off) {
-        Sets sets = new Sets(Tier.LEAN);
+        Sets sets = new Sets(Tier.LEAN, Senders.unaltered());
         Var p = Var.fresh("p", Sort.PID);
         Var q = Var.fresh("q", Sort.PID);
         Term alike = Terms.count(q, Terms.eq(apply(X, q), apply(X, p)));
@@ -237,7 +301,7 @@ class SetAxiomsTest {
 
     @Test
     void counts_that_differ_in_parameters_share_a_set() {
-        Sets sets = new Sets(Tier.LEAN);
+        Sets sets = new Sets(Tier.LEAN, Senders.unaltered());
         Var q = Var.fresh("q", Sort.PID);
         Var r = Var.fresh("r", Sort.PID);
         Var p = Var.fresh("p", Sort.PID);
@@ -301,6 +365,13 @@ class SetAxiomsTest {
             for (int j = 0; j < n; j++) {
                 builder.set(
                         HO, List.of(new Value.Process(i), new Value.Process(j)), new Value.Truth(random.nextBoolean()));
+            }
+        }
+        for (int i = 0; i < n; i++) {
+            builder.set(X_AFTER, List.of(new Value.Process(i)), new Value.Int(random.nextInt(3)));
+            for (int j = 0; j < n; j++) {
+                builder.set(
+                        SAID, List.of(new Value.Process(i), new Value.Process(j)), new Value.Int(random.nextInt(3)));
             }
         }
         return builder.build();

@@ -1,0 +1,193 @@
+package dev.earshot.verifier.reduction.senders;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Conjectures how the number of messages of a kind in a mailbox is bounded by the number of processes that send such a
+ * message. It goes by the shapes of the hypotheses, and nothing here is trusted: see {@link Bound}.
+ *
+ * <p>A receiver that hears H counts C messages of the kind. With S for the honest senders of the kind and L for the
+ * liars, C &lt;= S + L and S + H &lt;= C + n. What is left of a threshold argument then compares sets of senders, two at a
+ * time.
+ *
+ * @hidden
+ */
+@Internal
+public final class Senders {
+    private static final Set<Role> COMPUTED = Set.of(Role.STATE, Role.STATE_PRIMED, Role.INITIAL);
+
+    /** By part of a received message, the equation with what was sent. */
+    private final Map<Function, Sent> sent = new HashMap<>();
+
+    private final Var process = Var.fresh("q", Sort.PID);
+
+    /** Conditions on {@link #process} that may say who is honest. */
+    private final Set<Term> honest = new LinkedHashSet<>();
+
+    /** Those of them that may also say that all hear the process. */
+    private final Set<Term> kernels = new LinkedHashSet<>();
+
+    private record Sent(List<Var> arguments, Term value) {
+        Term at(List<Term> others) {
+            Map<Var, Term> values = new HashMap<>();
+            for (int i = 0; i < others.size(); i++) {
+                values.put(arguments.get(i), others.get(i));
+            }
+            return Rewriting.substitute(value, values);
+        }
+    }
+
+    /**
+     * For a proof from these hypotheses.
+     *
+     * @param named prepares a count for the solver, as those of the hypotheses will be
+     */
+    public Senders(List<Term> hypotheses, UnaryOperator<Term> named) {
+        hypotheses.forEach(hypothesis -> Rewriting.visit(hypothesis, this::equation));
+        for (Term hypothesis : sent.isEmpty() ? List.<Term>of() : hypotheses) {
+            // a set of faults has the liars if it is small, and the honest if it is large
+            if (hypothesis instanceof Apply comparison && (comparison.is(Operator.LE) || comparison.is(Operator.LT))) {
+                faults(comparison.argument(0), named).forEach(liar -> honest.add(Terms.not(liar)));
+                faults(comparison.argument(1), named).forEach(kernels::add);
+            }
+        }
+        honest.addAll(kernels);
+    }
+
+    /** For a proof in which no message is altered. */
+    public static Senders unaltered() {
+        return new Senders(List.of(), UnaryOperator.identity());
+    }
+
+    private void equation(Term part) {
+        if (part instanceof Apply equation && equation.is(Operator.EQ)) {
+            equation(equation.argument(0), equation.argument(1));
+            equation(equation.argument(1), equation.argument(0));
+        }
+    }
+
+    private void equation(Term left, Term right) {
+        if (left instanceof Apply received
+                && isOfPairs(received, Role.ENVIRONMENT)
+                && received.arguments().stream().allMatch(Var.class::isInstance)
+                && right.free().contains(received.argument(1))
+                && received.free().containsAll(right.free())
+                && !Rewriting.contains(right, part -> part instanceof Bind || isOfPairs(part, Role.ENVIRONMENT))) {
+            List<Var> arguments =
+                    received.arguments().stream().map(Var.class::cast).toList();
+            sent.putIfAbsent((Function) received.symbol(), new Sent(arguments, right));
+        }
+    }
+
+    private static boolean isOfPairs(Term term, Role role) {
+        return term instanceof Apply apply
+                && apply.symbol() instanceof Function function
+                && function.role() == role
+                && apply.arguments().size() >= 2
+                && function.parameters().subList(0, 2).equals(List.of(Sort.PID, Sort.PID));
+    }
+
+    /** The conditions of the counts in a sum that speak of the network, or of nothing that the code computes. */
+    private Stream<Term> faults(Term number, UnaryOperator<Term> named) {
+        if (number instanceof Bind count && count.is(Binder.COUNT)) {
+            List<Role> roles =
+                    Rewriting.functions(count).stream().map(Function::role).toList();
+            boolean isOfFaults = roles.contains(Role.HEARD) || Collections.disjoint(roles, COMPUTED);
+            return Stream.of(count)
+                    .filter(it -> isOfFaults)
+                    .map(named)
+                    .filter(Bind.class::isInstance)
+                    .map(it -> Rewriting.instantiate((Bind) it, List.of(process)))
+                    .filter(member -> !Rewriting.contains(member, Bind.class::isInstance));
+        }
+        return number instanceof Apply sum && (sum.is(Operator.ADD) || sum.is(Operator.MUL))
+                ? sum.arguments().stream().flatMap(summand -> faults(summand, named))
+                : Stream.empty();
+    }
+
+    /** The conjunct by which the condition on the sender says that some receiver hears it, if there is one. */
+    public static Optional<Term> heard(Term condition, Var sender) {
+        return conjuncts(condition).stream()
+                .filter(part -> isOfPairs(part, Role.HEARD)
+                        && ((Apply) part).argument(1).equals(sender))
+                .findFirst();
+    }
+
+    /** Bounds on the set of the senders that satisfy the condition; none unless it is a part of a mailbox. */
+    public List<Bound> bounds(Term condition, Var sender) {
+        Optional<Term> hearing = heard(condition, sender);
+        if (hearing.isEmpty()) {
+            return List.of();
+        }
+        Term heard = hearing.get();
+        Term kind = Terms.and(conjuncts(condition).stream()
+                .filter(part -> !part.equals(heard))
+                .toList());
+        Term sending = Rewriting.replace(
+                kind,
+                (function, arguments) -> sent.containsKey(function)
+                        ? sent.get(function).at(arguments)
+                        : Terms.apply(function, arguments));
+        List<Bound> bounds = new ArrayList<>();
+        if (!kind.equals(Literal.TRUE)) {
+            bounds.add(new Bound(List.of(condition), List.of(heard)));
+        }
+        if (!kind.equals(Literal.TRUE) && sending.equals(kind)) {
+            bounds.add(new Bound(List.of(condition), List.of(kind)));
+            bounds.add(new Bound(List.of(kind, heard), List.of(condition, Literal.TRUE)));
+        }
+        for (Term each : honest) {
+            Term isHonest = Rewriting.substitute(each, process, sender);
+            if (!sending.equals(kind)) {
+                bounds.addAll(withLiars(condition, heard, sending, isHonest));
+            }
+            // where all hear the honest, as in a good round
+            Term surely = Terms.and(isHonest, sending);
+            bounds.add(new Bound(List.of(surely), List.of(condition)));
+            if (kernels.contains(each)) {
+                bounds.add(new Bound(List.of(condition, isHonest), List.of(surely, heard)));
+            }
+        }
+        return bounds;
+    }
+
+    /** The two bounds, and how the sets in them make up each other. */
+    private static List<Bound> withLiars(Term received, Term heard, Term sending, Term honest) {
+        Term surely = Terms.and(honest, sending);
+        Term perhaps = Terms.or(Terms.not(honest), sending);
+        List<Bound> bounds = new ArrayList<>();
+        bounds.add(new Bound(List.of(received), List.of(perhaps)));
+        bounds.add(new Bound(List.of(surely, heard), List.of(received, Literal.TRUE)));
+        bounds.add(new Bound(List.of(perhaps, honest), List.of(surely, Literal.TRUE)));
+        bounds.add(new Bound(List.of(surely, Literal.TRUE), List.of(perhaps, honest)));
+        bounds.add(new Bound(List.of(Literal.TRUE), List.of(honest, Terms.not(honest))));
+        bounds.add(new Bound(List.of(honest, Terms.not(honest)), List.of(Literal.TRUE)));
+        return bounds;
+    }
+
+    private static List<Term> conjuncts(Term formula) {
+        return formula instanceof Apply all && all.is(Operator.AND) ? all.arguments() : List.of(formula);
+    }
+}
