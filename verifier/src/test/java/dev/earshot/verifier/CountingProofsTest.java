@@ -16,6 +16,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
@@ -355,8 +356,9 @@ class CountingProofsTest {
     private static List<String> open(Protocol<?> protocol, int attempt) {
         TransitionSystem system = Reader.create().read(protocol).system().orElseThrow();
         Settings usual = Settings.USUAL;
-        Prover prover =
-                new Prover(new Settings(usual.attempts().subList(attempt, attempt + 1), usual.finite(), 1, 1, 1));
+        Settings.Attempt alone =
+                new Settings.Attempt(usual.attempts().get(attempt).tier(), Effort.USUAL, 0);
+        Prover prover = new Prover(new Settings(List.of(alone), usual.finite(), 1, 1, 1));
         return Obligations.of(system).stream()
                 .filter(obligation -> obligation.alternatives().stream()
                         .noneMatch(sequent -> prover.proveForAll(sequent) instanceof Outcome.Proved))

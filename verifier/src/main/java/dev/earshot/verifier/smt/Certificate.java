@@ -2,7 +2,6 @@ package dev.earshot.verifier.smt;
 
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,14 +14,8 @@ public final class Certificate {
 
     private final List<Step> steps;
 
-    private Certificate(List<Step> steps) {
-        this.steps = steps;
-    }
-
-    static Certificate of(List<Leaf> leaves, Guidance guidance, long units) {
-        List<Step> steps = new ArrayList<>();
-        leaves.forEach(leaf -> steps.add(new Step(leaf, guidance, units)));
-        return new Certificate(List.copyOf(steps));
+    Certificate(List<Step> steps) {
+        this.steps = List.copyOf(steps);
     }
 
     List<Step> steps() {

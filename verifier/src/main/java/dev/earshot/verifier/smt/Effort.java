@@ -23,4 +23,10 @@ public record Effort(long perCheck, long perSequent) {
                     + " per sequent; the first lies between 1 and 4294967295, the second is not smaller");
         }
     }
+
+    /** So many times this effort, as far as Z3 can count. */
+    Effort times(int factor) {
+        long sequent = perSequent > Long.MAX_VALUE / factor ? Long.MAX_VALUE : perSequent * factor;
+        return new Effort(Math.min(perCheck * factor, 0xFFFF_FFFFL), sequent);
+    }
 }

@@ -1,29 +1,33 @@
 package dev.earshot.verifier.smt;
 
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.formula.fingerprint.Fingerprint;
-import dev.earshot.verifier.formula.structure.Evaluator;
-import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.reduction.Choice;
 import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
-import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.script.Script;
-import java.nio.ByteBuffer;
+import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.strategy.Strategy.Cases;
+import dev.earshot.verifier.smt.strategy.Strategy.Premises;
+import dev.earshot.verifier.smt.strategy.Strategy.Stage;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Proves sequents for every n, or finds structures that refute them.
@@ -32,14 +36,14 @@ import java.util.stream.Collectors;
  * into the wall-clock limit (about twenty times what its budget takes). Any number of threads may use one prover.
  */
 public final class Prover {
-    /** Each witness first gets this fraction of the budget: a wrong one often takes all of it, the right one little. */
-    private static final int GLANCE = 10;
+    /** Before the long attempts, each larger group gets this fraction of the budget; so does a search for premises. */
+    private static final int BRIEF = 10;
     /**
      * Larger groups, where a proof has failed, get this fraction of the budget each: a counterexample there is found
      * quickly.
      */
     private static final int LOOK = 4;
-    /** Witnesses are tried on groups up to this size before a proof is. */
+    /** The short attempts get the premises that groups up to this size need. */
     private static final int SMALL = 3;
     /** How much larger groups are searched where the hypotheses exclude the smaller ones. */
     private static final int FURTHER = 2;
@@ -85,11 +89,19 @@ public final class Prover {
     /** How long a proof is looked for. */
     public enum Patience {
         /** Until all attempts have failed, and no larger group is left to search. */
-        WHOLE,
+        WHOLE(Stage.LAST, true),
         /** Without the hardest attempt, and without larger groups; for where a proof would not say much. */
-        LITTLE,
+        LITTLE(Stage.LONG, false),
         /** A glance at each attempt, and larger groups as usual; for a claim that is left open elsewhere. */
-        GLANCE
+        GLANCE(Stage.SHORT, true);
+
+        private final Stage last;
+        private final boolean searchesFurther;
+
+        Patience(Stage last, boolean searchesFurther) {
+            this.last = last;
+            this.searchesFurther = searchesFurther;
+        }
     }
 
     /**
@@ -129,22 +141,11 @@ public final class Prover {
             // each gets a counterexample of its own, whatever else is asked at the same time
             Map<Boolean, List<SmallGroups>> holds = open.stream()
                     .collect(Collectors.partitioningBy(
-                            each -> isSeen(each.sequent().goal().formula(), found.structure())));
+                            each -> ProofSearch.isSeen(each.sequent().goal().formula(), found.structure())));
             holds.get(false).forEach(each -> searchAlone(each, n));
             open = holds.get(true);
         }
         open.forEach(each -> searchAlone(each, n));
-    }
-
-    /**
-     * Whether the goal holds; not if the structure leaves that open, as where one goal alone makes all of them false.
-     */
-    private static boolean isSeen(Term goal, Structure structure) {
-        try {
-            return Evaluator.holds(goal, structure);
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
     }
 
     private void searchAlone(SmallGroups small, int n) {
@@ -168,58 +169,54 @@ public final class Prover {
         if (small.refuted().isPresent()) {
             return small.refuted().get();
         }
-        boolean patient = patience == Patience.WHOLE;
-        int hardest = settings.attempts().size() - 1;
-        int tries = patient ? hardest + 1 : Math.max(1, hardest);
         Sequent whole = small.sequent();
-        Attempts attempts = new Attempts(small);
-        Relevance relevance = new Relevance(finite, settings.finite().perCheck() / GLANCE, whole, small.least());
-        Sequent needed = whole;
-        // the right attempt is usually quick, and a wrong one takes all its budget: so each gets a glance first
-        Proof last = attempts.glance(whole, 0, true);
-        if (!last.succeeded) {
-            needed = needed(small, relevance, Math.max(settings.nCheck(), small.least()));
-        }
-        for (int i = 0; !last.succeeded && i < hardest; i++) {
-            last = attempts.glance(needed, i, true);
-        }
-        if (!last.succeeded) {
-            last = attempts.glance(whole, 0, false);
-        }
-        for (int i = 0; !last.succeeded && i < hardest; i++) {
-            last = attempts.glance(needed, i, false);
-        }
-        if (!last.succeeded && patience == Patience.GLANCE) {
-            return isRefutedFurther(small, LOOK)
-                    ? small.refuted().get()
-                    : new Outcome.Unknown(
-                            last.failure.readable(),
-                            "it got only a short attempt, since an earlier part of this claim is open",
-                            small.held(),
-                            labels(needed),
-                            small.effort());
-        }
-        if (!last.succeeded) {
-            last = attempts.full(whole, 0);
-        }
-        for (int i = 0; !last.succeeded && i < tries; i++) {
-            // further proofs that fail cost far more than a glance at larger groups
-            if (patient && (i > 0 || hardest == 0) && isRefutedFurther(small, i == hardest ? LOOK : GLANCE)) {
+        ProofSearch search = newSearch(small::spend);
+        Relevance relevance = new Relevance(finite, settings.finite().perCheck() / BRIEF, whole, small.least());
+        Sequent premised = whole;
+        Stage stage = Stage.FIRST;
+        for (Strategy strategy : strategies(whole, patience.last)) {
+            boolean isHarder = strategy.stage() != stage && !strategy.stage().isShort();
+            stage = strategy.stage();
+            // further proofs that fail cost far more than a look at larger groups
+            if (isHarder && patience.searchesFurther && isRefutedFurther(small, stage == Stage.LONG ? BRIEF : LOOK)) {
                 return small.refuted().get();
             }
-            if (i > 0) {
-                needed = needed(small, relevance, settings.nMax());
+            boolean isOfAll = strategy.premises() == Premises.ALL;
+            if (!isOfAll) {
+                premised = needed(small, relevance, Math.max(stage.isShort() ? SMALL : settings.nMax(), small.least()));
             }
-            last = attempts.full(needed, i);
-            // what only larger groups need is among all
-            if (i > 0 && i < hardest && !last.succeeded) {
-                last = attempts.full(whole, i);
+            if (search.proves(isOfAll ? whole : premised, strategy)
+                    || strategy.premises() == Premises.NEEDED_OR_ALL
+                            && !search.isExhausted()
+                            && search.proves(whole, strategy)) {
+                return new Outcome.Proved(small.effort(), search.certificate());
             }
         }
-        if (last.succeeded) {
-            return new Outcome.Proved(small.effort(), last.certificate());
+        if (patience.searchesFurther && isRefutedFurther(small, LOOK)) {
+            return small.refuted().get();
         }
-        return new Outcome.Unknown(last.failure.readable(), last.reason, small.held(), labels(needed), small.effort());
+        String reason = patience == Patience.GLANCE
+                ? "it got only a short attempt, since an earlier part of this claim is open"
+                : search.reason();
+        return new Outcome.Unknown(search.failure(), reason, small.held(), labels(premised), small.effort());
+    }
+
+    /** The strategies for the sequent up to this stage, of the tiers in the settings; another if that leaves none. */
+    private List<Strategy> strategies(Sequent sequent, Stage last) {
+        boolean hasCounts = Stream.concat(sequent.hypotheses().stream(), Stream.of(sequent.goal()))
+                .anyMatch(it ->
+                        Rewriting.contains(it.formula(), part -> part instanceof Bind bind && bind.is(Binder.COUNT)));
+        List<Strategy> known = Strategy.TABLE.stream()
+                .filter(strategy -> settings.attempts().stream().anyMatch(it -> it.tier() == strategy.tier()))
+                .toList();
+        List<Strategy> chosen = known.stream()
+                .filter(it -> it.stage().compareTo(last) <= 0 && (hasCounts || !it.isForCounts()))
+                .toList();
+        return chosen.isEmpty() ? known.stream().limit(1).toList() : chosen;
+    }
+
+    private ProofSearch newSearch(LongConsumer spent) {
+        return new ProofSearch(settings, guided, finite, spent);
     }
 
     private static Sequent needed(SmallGroups small, Relevance relevance, int largest) {
@@ -227,40 +224,6 @@ public final class Prover {
         Sequent needed = relevance.upTo(Math.min(largest, small.next() - 1));
         small.spend(relevance.effort() - before);
         return needed;
-    }
-
-    /** The attempts at one goal. None is made twice. */
-    private final class Attempts {
-        private record Key(Sequent sequent, int index, boolean oldestFirst) {}
-
-        private final SmallGroups small;
-        private final Map<Key, Proof> made = new HashMap<>();
-        private final Map<ByteBuffer, Boolean> tested = new HashMap<>();
-
-        Attempts(SmallGroups small) {
-            this.small = small;
-        }
-
-        Proof glance(Sequent sequent, int index, boolean oldestFirst) {
-            return of(new Key(sequent, index, oldestFirst), GLANCE);
-        }
-
-        Proof full(Sequent sequent, int index) {
-            return of(new Key(sequent, index, false), 1);
-        }
-
-        /** The attempt, given up at the first check that needs more than this fraction of its budget. */
-        private Proof of(Key key, int fraction) {
-            Proof proof = made.get(key);
-            if (proof == null || proof.isCutShort && fraction == 1) {
-                proof = new Proof(settings.attempts().get(key.index()), key.oldestFirst(), tested);
-                proof.cap = Math.max(1, proof.limit / fraction);
-                proof.succeeded = proof.of(new Flattening(key.sequent()).plain());
-                small.spend(proof.effort);
-                made.put(key, proof);
-            }
-            return proof;
-        }
     }
 
     /**
@@ -274,7 +237,7 @@ public final class Prover {
             SearchResult search =
                     finite.refute(small.sequent(), n, settings.finite().perCheck() / fraction);
             small.spend(search.effort());
-            if (search instanceof SearchResult.GaveUp && fraction > LOOK) {
+            if (search instanceof SearchResult.GaveUp && fraction == BRIEF) {
                 return false;
             }
             small.found(n, search);
@@ -287,19 +250,24 @@ public final class Prover {
 
     /** Tries a proof only; the outcome is never {@link Outcome.Refuted}. */
     public Outcome proveForAll(Sequent sequent) {
-        Sequent plain = new Flattening(sequent).plain();
-        long effort = 0;
-        Proof last = null;
-        Map<ByteBuffer, Boolean> tested = new HashMap<>();
-        for (Settings.Attempt attempt : settings.attempts()) {
-            last = new Proof(attempt, false, tested);
-            boolean proved = last.of(plain);
-            effort += last.effort;
-            if (proved) {
-                return new Outcome.Proved(effort, last.certificate());
-            }
-        }
-        return new Outcome.Unknown(last.failure.readable(), last.reason, Optional.empty(), labels(sequent), effort);
+        return fromAllPremises(sequent, strategies(sequent, Stage.LAST));
+    }
+
+    /**
+     * Tries only the first strategies, which are cheap also where they fail. What this proves, {@link #prove} proves
+     * with any patience. The outcome is never {@link Outcome.Refuted}.
+     */
+    public Outcome glance(Sequent sequent) {
+        return fromAllPremises(sequent, strategies(sequent, Stage.FIRST));
+    }
+
+    private Outcome fromAllPremises(Sequent sequent, List<Strategy> strategies) {
+        LongAdder effort = new LongAdder();
+        ProofSearch search = newSearch(effort::add);
+        return strategies.stream().anyMatch(strategy -> search.proves(sequent, strategy))
+                ? new Outcome.Proved(effort.sum(), search.certificate())
+                : new Outcome.Unknown(
+                        search.failure(), search.reason(), Optional.empty(), labels(sequent), effort.sum());
     }
 
     private static List<String> labels(Sequent sequent) {
@@ -311,10 +279,8 @@ public final class Prover {
      */
     public boolean contradictory(String name, List<Labelled> hypotheses) {
         Sequent never = new Sequent(name, hypotheses, new Labelled("never", Literal.FALSE));
-        Settings.Attempt usual = settings.attempts().get(0);
-        Effort little = new Effort(usual.effort().perCheck(), usual.effort().perCheck());
-        Proof proof = new Proof(new Settings.Attempt(usual.tier(), little, usual.seed()), false, new HashMap<>());
-        return proof.of(new Flattening(never).plain());
+        Strategy strategy = new Strategy(Stage.LONG, settings.attempts().get(0).tier(), Premises.ALL, Cases.SPLIT);
+        return fromAllPremises(never, List.of(strategy)) instanceof Outcome.Proved;
     }
 
     /** Searches for a structure of n processes in which the hypotheses hold and the goal does not. */
@@ -402,181 +368,5 @@ public final class Prover {
     /** Whether {@link #cancel} was called. */
     public boolean isCancelled() {
         return z3.isCancelled();
-    }
-
-    /** One attempt at a proof: what was used and what failed first. */
-    private final class Proof {
-        private final Settings.Attempt attempt;
-        private final Guidance guidance;
-        /** Whether small groups refute a leaf, by its fingerprint; the attempts at one goal share that. */
-        private final Map<ByteBuffer, Boolean> tested;
-
-        private long effort;
-        /** Units for the next check. */
-        private long limit;
-
-        /** The attempt is given up at the first check that needs more units than these. */
-        private long cap = Long.MAX_VALUE;
-
-        private boolean isCutShort;
-        /** Whether the last check that failed ran out of units. */
-        private boolean stopped;
-
-        /** How many leaves have been proved. */
-        private int leaves;
-
-        /** Those that count: not those of alternatives that failed. */
-        private final List<Leaf> proved = new ArrayList<>();
-
-        private Leaf failure;
-        private String reason = "";
-        private boolean succeeded;
-
-        Proof(Settings.Attempt attempt, boolean oldestFirst, Map<ByteBuffer, Boolean> tested) {
-            this.tested = tested;
-            this.guidance = new Guidance(attempt.tier(), attempt.seed(), oldestFirst);
-            this.attempt = attempt;
-            this.limit = attempt.effort().perCheck();
-        }
-
-        Certificate certificate() {
-            return Certificate.of(proved, guidance, attempt.effort().perCheck());
-        }
-
-        /** Whether the sequent, whose functions are plain, was proved. */
-        boolean of(Sequent plain) {
-            try {
-                return all(Splitting.tasks(plain));
-            } catch (ArithmeticException e) {
-                // as where a sentinel, the largest long, takes the place of a field to which 1 is added
-                failure = new Leaf(List.of(), plain);
-                reason = "it leads to an integer beyond those of long";
-                return false;
-            }
-        }
-
-        private boolean all(List<Task> tasks) {
-            for (Task task : tasks) {
-                if (!(task instanceof Leaf leaf ? proved(leaf) : any((Choice) task))) {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        /**
-         * Tries all alternatives with a small budget, then retries with the full budget those that ran out. The first
-         * one is often right; of the others, those that are false in small groups are skipped. If all fail, it reports
-         * the failure of the alternative that got furthest.
-         */
-        private boolean any(Choice choice) {
-            long full = limit;
-            Leaf outer = failure;
-            String outerReason = reason;
-            Leaf nearest = null;
-            String nearestReason = "";
-            int furthest = -1;
-            List<Choice.Alternative> open = choice.alternatives();
-            List<Structure> seen = new ArrayList<>();
-            for (long budget = Math.max(1, full / GLANCE); !open.isEmpty(); budget = full) {
-                List<Choice.Alternative> exhausted = new ArrayList<>();
-                for (Choice.Alternative alternative : open) {
-                    boolean isLastResort = alternative == open.get(open.size() - 1);
-                    boolean isTested = nearest != null || !choice.isFirstLikely() && !isLastResort;
-                    if (isTested && budget < full && isRefuted(alternative, seen)) {
-                        continue;
-                    }
-                    int before = leaves;
-                    int kept = proved.size();
-                    failure = null;
-                    limit = nearest == null ? full : budget;
-                    boolean shown = all(alternative.tasks().get());
-                    limit = full;
-                    if (shown) {
-                        failure = outer;
-                        reason = outerReason;
-                        return true;
-                    }
-                    if (isCutShort) {
-                        return false;
-                    }
-                    proved.subList(kept, proved.size()).clear();
-                    if (leaves - before > furthest) {
-                        furthest = leaves - before;
-                        nearest = failure;
-                        nearestReason = reason;
-                    }
-                    if (stopped && budget < full) {
-                        exhausted.add(alternative);
-                    }
-                }
-                open = exhausted;
-            }
-            failure = outer != null ? outer : nearest;
-            reason = outer != null ? outerReason : nearestReason;
-            return false;
-        }
-
-        /**
-         * Whether a small group shows that what has to be proved for the alternative is false.
-         *
-         * @param seen the counterexamples to other alternatives; most refute this one too
-         */
-        private boolean isRefuted(Choice.Alternative alternative, List<Structure> seen) {
-            for (Task task : alternative.tasks().get()) {
-                if (task instanceof Leaf leaf
-                        && tested.computeIfAbsent(
-                                ByteBuffer.wrap(new Fingerprint().of(leaf.sequent())),
-                                key -> isRefuted(leaf.sequent(), seen))) {
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        private boolean isRefuted(Sequent leaf, List<Structure> seen) {
-            List<Term> counterexample =
-                    new ArrayList<>(List.of(Terms.not(leaf.goal().formula())));
-            leaf.hypotheses().forEach(each -> counterexample.add(0, each.formula()));
-            if (seen.stream()
-                    .anyMatch(structure -> counterexample.stream().allMatch(each -> isSeen(each, structure)))) {
-                return true;
-            }
-            for (int n = SMALL; n > 1; n--) {
-                SearchResult search = finite.refute(leaf, n, settings.finite().perCheck() / GLANCE);
-                effort += search.effort();
-                if (search instanceof SearchResult.Found found) {
-                    seen.add(found.structure());
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        private boolean proved(Leaf leaf) {
-            long left = attempt.effort().perSequent() - effort;
-            if (left <= 0) {
-                return failed(leaf, "the budget of " + attempt.effort().perSequent() + " units is exhausted");
-            }
-            long units = Math.min(left, limit);
-            Check check = guided.check(leaf, guidance, Math.min(units, cap));
-            stopped = check.exhausted();
-            isCutShort |= stopped && cap < units;
-            effort += check.effort();
-            if (check.verdict() != Check.Verdict.UNSATISFIABLE) {
-                return failed(leaf, check.reason());
-            }
-            leaves++;
-            proved.add(leaf);
-            return true;
-        }
-
-        private boolean failed(Leaf leaf, String why) {
-            if (failure == null) {
-                failure = leaf;
-                reason = why;
-            }
-            return false;
-        }
     }
 }

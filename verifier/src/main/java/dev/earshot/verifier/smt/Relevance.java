@@ -63,6 +63,9 @@ final class Relevance {
      * @param largest up to which size no group has a counterexample to the whole sequent
      */
     Sequent upTo(int largest) {
+        if (largest < least) {
+            return sequent;
+        }
         boolean isFirst = next == least;
         while (next <= largest && !out.isEmpty()) {
             SearchResult search = finite.refuteLikelyValid(lean(), next, units);

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * How the prover searches.
  *
- * @param attempts tried in order until one proves the sequent
+ * @param attempts the tiers that a proof may use, each with its budget and seed; the prover chooses their order
  * @param finite the effort for one search for a counterexample with fixed n
  * @param nMin the smallest n searched
  * @param nCheck every n from nMin to this one is searched before a proof is tried; a proof must agree with the result
@@ -22,6 +22,8 @@ public record Settings(List<Attempt> attempts, Effort finite, int nMin, int nChe
      */
     public record Attempt(Tier tier, Effort effort, int seed) {}
 
+    private static final int MOST = 100;
+
     /** The settings that prove the algorithms of this project. */
     public static final Settings USUAL = seeded(0);
 
@@ -34,15 +36,32 @@ public record Settings(List<Attempt> attempts, Effort finite, int nMin, int nChe
         }
     }
 
+    /**
+     * These settings with larger budgets for proofs.
+     *
+     * @param factor from 1 to 100
+     */
+    public Settings times(int factor) {
+        if (factor < 1 || factor > MOST) {
+            throw new IllegalArgumentException("the effort is " + factor + " times the usual one; give 1 to " + MOST);
+        }
+        List<Attempt> longer = attempts.stream()
+                .map(it -> new Attempt(it.tier(), it.effort().times(factor), it.seed()))
+                .toList();
+        return new Settings(longer, finite, nMin, nCheck, nMax);
+    }
+
     /** The usual settings with another random seed for the solver. */
     public static Settings seeded(int seed) {
         return new Settings(
                 List.of(
-                        new Attempt(Tier.LEAN, Effort.USUAL, seed),
-                        new Attempt(Tier.WHOLE, Effort.USUAL, seed),
-                        new Attempt(Tier.TRIPLES, Effort.SMALL, seed),
-                        new Attempt(Tier.EAGER, Effort.USUAL, seed),
-                        new Attempt(Tier.RICH, Effort.LARGE, seed + 1)),
+                        new Attempt(Tier.LEAN, new Effort(1_500_000, 4_000_000), seed),
+                        new Attempt(Tier.WHOLE, new Effort(1_500_000, 4_000_000), seed),
+                        new Attempt(Tier.TRIPLES, new Effort(500_000, 2_000_000), seed),
+                        new Attempt(Tier.EAGER, new Effort(1_500_000, 4_000_000), seed),
+                        new Attempt(Tier.RICH, new Effort(2_000_000, 4_000_000), seed + 1),
+                        new Attempt(Tier.SENDERS, new Effort(1_000_000, 4_000_000), seed),
+                        new Attempt(Tier.NARROW, new Effort(1_000_000, 4_000_000), seed)),
                 new Effort(20_000_000, 20_000_000),
                 1,
                 4,

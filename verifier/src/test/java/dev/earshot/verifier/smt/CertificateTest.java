@@ -97,7 +97,8 @@ class CertificateTest {
     private static Certificate claimed(Term hypothesis, Term goal) {
         Sequent sequent =
                 new Sequent("claimed", List.of(new Labelled("given", hypothesis)), new Labelled("goal", goal));
-        return Certificate.of(List.of(new Leaf(List.of(), sequent)), new Guidance(Tier.LEAN, 0, false), 100_000);
+        return new Certificate(List.of(
+                new Certificate.Step(new Leaf(List.of(), sequent), new Guidance(Tier.LEAN, 0, false), 100_000)));
     }
 
     private static Term above(int bound, Term process) {

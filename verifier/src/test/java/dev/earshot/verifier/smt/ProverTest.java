@@ -112,11 +112,7 @@ class ProverTest {
         long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         List<Sequent> obligations = toy.obligations();
         for (Sequent obligation : obligations) {
-            // with seed 1 this one needs the whole schedule of attempts, which every verification uses
-            boolean brittle = seed == 1
-                    && obligation.name().equals("A_TE vote")
-                    && obligation.goal().label().equals("a decision has a quorum behind it");
-            Outcome outcome = brittle ? prover.prove(obligation) : prover.proveForAll(obligation);
+            Outcome outcome = prover.proveForAll(obligation);
             assertThat(outcome).as(obligation.name()).isNotInstanceOf(Outcome.Refuted.class);
             effort += outcome.effort();
             if (outcome instanceof Outcome.Unknown unknown) {

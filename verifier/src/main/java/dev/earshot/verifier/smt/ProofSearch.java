@@ -1,0 +1,299 @@
+package dev.earshot.verifier.smt;
+
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.fingerprint.Fingerprint;
+import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.reduction.Choice;
+import dev.earshot.verifier.reduction.Flattening;
+import dev.earshot.verifier.reduction.Leaf;
+import dev.earshot.verifier.reduction.Splitting;
+import dev.earshot.verifier.reduction.Task;
+import dev.earshot.verifier.smt.Certificate.Step;
+import dev.earshot.verifier.smt.GuidedSolver.Guidance;
+import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.smt.strategy.Strategy.Cases;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies strategies to one goal. A leaf that one strategy has proved stays proved for the next, and no check is made
+ * twice. For one thread.
+ */
+@NullMarked
+final class ProofSearch {
+    /**
+     * A short attempt gets this fraction of the budget for a check. So does each witness at first: a wrong one often
+     * takes all of the budget, the right one little.
+     */
+    private static final int SHORT = 5;
+
+    /** Witnesses are tried on groups up to this size before a proof is. */
+    private static final int SMALL = 3;
+
+    /** The fraction of the budget for finite searches that such a group gets. */
+    private static final int BRIEF = 10;
+
+    private record Split(Sequent sequent, Cases cases) {}
+
+    private record Asked(Sequent leaf, Guidance guidance, long units) {}
+
+    private record Failure(Leaf leaf, String reason, boolean isExhausted) {}
+
+    private final Settings settings;
+    private final GuidedSolver guided;
+    private final FiniteSolver finite;
+    private final LongConsumer spent;
+
+    private final Map<Sequent, Sequent> plain = new HashMap<>();
+    private final Map<Split, List<Task>> tasks = new HashMap<>();
+    private final Map<Choice.Alternative, List<Task>> opened = new HashMap<>();
+    private final Map<Sequent, Step> proved = new HashMap<>();
+    private final Map<Asked, Check> checked = new HashMap<>();
+
+    /** Whether small groups refute a leaf, by its fingerprint. */
+    private final Map<ByteBuffer, Boolean> tested = new HashMap<>();
+
+    private List<Step> steps = List.of();
+    private @Nullable Failure last;
+
+    /** @param spent is told the units of each check */
+    ProofSearch(Settings settings, GuidedSolver guided, FiniteSolver finite, LongConsumer spent) {
+        this.settings = settings;
+        this.guided = guided;
+        this.finite = finite;
+        this.spent = spent;
+    }
+
+    /** Whether the strategy proves the sequent, with one of the attempts that the settings have for its tier. */
+    boolean proves(Sequent sequent, Strategy strategy) {
+        for (Settings.Attempt attempt : settings.attempts()) {
+            if (attempt.tier() == strategy.tier()) {
+                Run run = new Run(attempt, strategy.stage().isShort());
+                if (run.proves(plain.computeIfAbsent(sequent, it -> new Flattening(it).plain()), strategy.cases())) {
+                    steps = run.steps;
+                    return true;
+                }
+                last = run.failure;
+            }
+        }
+        return false;
+    }
+
+    /** The proof, once {@link #proves} has answered true. */
+    Certificate certificate() {
+        return new Certificate(steps);
+    }
+
+    /** The part at which the last strategy failed, for people. */
+    String failure() {
+        return last == null ? "" : last.leaf().readable();
+    }
+
+    /** Why it failed there. */
+    String reason() {
+        return last == null ? "the settings allow no attempt" : last.reason();
+    }
+
+    /** Whether it failed for want of budget. */
+    boolean isExhausted() {
+        return last != null && last.isExhausted();
+    }
+
+    /**
+     * Whether the formula holds; not if the structure leaves that open, as where one goal alone makes all of them
+     * false.
+     */
+    static boolean isSeen(Term formula, Structure structure) {
+        try {
+            return Evaluator.holds(formula, structure);
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private List<Task> tasks(Choice.Alternative alternative) {
+        return opened.computeIfAbsent(alternative, it -> it.tasks().get());
+    }
+
+    /** One strategy at work: what it has used, and what failed first. */
+    private final class Run {
+        private final Effort budget;
+        private final Guidance guidance;
+
+        /** The run is given up at the first check that needs more units than these. */
+        private final long cap;
+
+        /** Not those of alternatives that failed. */
+        private final List<Step> steps = new ArrayList<>();
+
+        private long effort;
+
+        /** Units for the next check. */
+        private long limit;
+
+        private boolean isCutShort;
+
+        /** Whether the last check ran out of units. */
+        private boolean stopped;
+
+        /** How many leaves have been proved, in any alternative. */
+        private int leaves;
+
+        private @Nullable Failure failure;
+
+        Run(Settings.Attempt attempt, boolean isShort) {
+            this.budget = attempt.effort();
+            this.guidance = new Guidance(attempt.tier(), attempt.seed(), isShort);
+            this.limit = budget.perCheck();
+            this.cap = isShort ? Math.max(1, limit / SHORT) : limit;
+        }
+
+        boolean proves(Sequent sequent, Cases cases) {
+            try {
+                return all(tasks.computeIfAbsent(
+                        new Split(sequent, cases), it -> Splitting.tasks(sequent, cases == Cases.SPLIT)));
+            } catch (ArithmeticException e) {
+                // as where a sentinel, the largest long, takes the place of a field to which 1 is added
+                failure =
+                        new Failure(new Leaf(List.of(), sequent), "it leads to an integer beyond those of long", false);
+                return false;
+            }
+        }
+
+        private boolean all(List<Task> parts) {
+            for (Task task : parts) {
+                if (!(task instanceof Leaf leaf ? isProved(leaf) : any((Choice) task))) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        /**
+         * Tries all alternatives with a small budget, then retries with the full budget those that ran out. The first
+         * one is often right; of the others, those that are false in small groups are skipped. If all fail, it reports
+         * the failure of the alternative that got furthest.
+         */
+        private boolean any(Choice choice) {
+            long full = limit;
+            Failure nearest = null;
+            int furthest = -1;
+            List<Choice.Alternative> open = choice.alternatives();
+            List<Structure> seen = new ArrayList<>();
+            for (long units = Math.max(1, full / SHORT); !open.isEmpty(); units = full) {
+                List<Choice.Alternative> exhausted = new ArrayList<>();
+                for (int i = 0; i < open.size(); i++) {
+                    Choice.Alternative alternative = open.get(i);
+                    boolean isTested = nearest != null || (!choice.isFirstLikely() && i + 1 < open.size());
+                    if (isTested && units < full && isRefuted(alternative, seen)) {
+                        continue;
+                    }
+                    int before = leaves;
+                    int kept = steps.size();
+                    limit = nearest == null ? full : units;
+                    boolean shown = all(tasks(alternative));
+                    limit = full;
+                    if (shown || isCutShort) {
+                        return shown;
+                    }
+                    steps.subList(kept, steps.size()).clear();
+                    if (leaves - before > furthest) {
+                        furthest = leaves - before;
+                        nearest = failure;
+                    }
+                    if (stopped && units < full) {
+                        exhausted.add(alternative);
+                    }
+                }
+                open = exhausted;
+            }
+            failure = nearest;
+            return false;
+        }
+
+        /**
+         * Whether a small group shows that what has to be proved for the alternative is false.
+         *
+         * @param seen the counterexamples to other alternatives; most refute this one too
+         */
+        private boolean isRefuted(Choice.Alternative alternative, List<Structure> seen) {
+            for (Task task : tasks(alternative)) {
+                if (task instanceof Leaf leaf
+                        && tested.computeIfAbsent(
+                                ByteBuffer.wrap(new Fingerprint().of(leaf.sequent())),
+                                key -> isRefuted(leaf.sequent(), seen))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean isRefuted(Sequent leaf, List<Structure> seen) {
+            List<Term> counterexample =
+                    new ArrayList<>(List.of(Terms.not(leaf.goal().formula())));
+            leaf.hypotheses().forEach(each -> counterexample.add(0, each.formula()));
+            if (seen.stream()
+                    .anyMatch(structure -> counterexample.stream().allMatch(each -> isSeen(each, structure)))) {
+                return true;
+            }
+            for (int n = SMALL; n > 1; n--) {
+                SearchResult search = finite.refute(leaf, n, settings.finite().perCheck() / BRIEF);
+                spend(search.effort());
+                if (search instanceof SearchResult.Found found) {
+                    seen.add(found.structure());
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean isProved(Leaf leaf) {
+            Step step = proved.get(leaf.sequent());
+            if (step == null) {
+                Check check = check(leaf);
+                if (check.verdict() != Check.Verdict.UNSATISFIABLE) {
+                    failure = new Failure(leaf, check.reason(), check.exhausted());
+                    return false;
+                }
+                step = new Step(leaf, guidance, budget.perCheck());
+                proved.put(leaf.sequent(), step);
+            }
+            leaves++;
+            steps.add(step);
+            return true;
+        }
+
+        private Check check(Leaf leaf) {
+            long units = Math.min(budget.perSequent() - effort, limit);
+            if (units <= 0) {
+                isCutShort = true;
+                String reason = "the budget of " + budget.perSequent() + " units is exhausted";
+                return new Check(Check.Verdict.UNKNOWN, 0, reason, true);
+            }
+            Asked asked = new Asked(leaf.sequent(), guidance, Math.min(units, cap));
+            Check check = checked.get(asked);
+            if (check == null) {
+                check = guided.check(leaf, guidance, asked.units());
+                spend(check.effort());
+                checked.put(asked, check);
+            }
+            stopped = check.exhausted();
+            isCutShort |= stopped && cap < units;
+            return check;
+        }
+
+        private void spend(long units) {
+            effort += units;
+            spent.accept(units);
+        }
+    }
+}

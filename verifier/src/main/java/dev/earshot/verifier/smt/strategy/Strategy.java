@@ -1,0 +1,95 @@
+package dev.earshot.verifier.smt.strategy;
+
+import static dev.earshot.verifier.reduction.Tier.EAGER;
+import static dev.earshot.verifier.reduction.Tier.LEAN;
+import static dev.earshot.verifier.reduction.Tier.NARROW;
+import static dev.earshot.verifier.reduction.Tier.RICH;
+import static dev.earshot.verifier.reduction.Tier.SENDERS;
+import static dev.earshot.verifier.reduction.Tier.TRIPLES;
+import static dev.earshot.verifier.reduction.Tier.WHOLE;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.reduction.Tier;
+import java.util.List;
+
+/**
+ * One way to search for a proof. No strategy can prove what is false, so the table decides only what is found, and how
+ * soon.
+ *
+ * @param tier which axioms are instantiated; the settings give each tier its budget and seed
+ * @hidden
+ */
+@Internal
+public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
+    /** The right strategy is usually quick and a wrong one takes all its budget, so all are first tried briefly. */
+    public static final List<Strategy> TABLE = List.of(
+            new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.BY_SOLVER),
+            new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.SPLIT),
+            new Strategy(Stage.SHORT, LEAN, Premises.ALL, Cases.SPLIT),
+            new Strategy(Stage.SHORT, NARROW, Premises.NEEDED, Cases.SPLIT),
+            new Strategy(Stage.SHORT, SENDERS, Premises.NEEDED, Cases.SPLIT),
+            new Strategy(Stage.SHORT, WHOLE, Premises.NEEDED, Cases.SPLIT),
+            new Strategy(Stage.SHORT, LEAN, Premises.NEEDED, Cases.SPLIT),
+            new Strategy(Stage.SHORT, TRIPLES, Premises.NEEDED, Cases.SPLIT),
+            new Strategy(Stage.SHORT, EAGER, Premises.NEEDED, Cases.SPLIT),
+            new Strategy(Stage.SHORT, SENDERS, Premises.ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, NARROW, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, SENDERS, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, LEAN, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, WHOLE, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, TRIPLES, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LAST, RICH, Premises.NEEDED, Cases.SPLIT));
+
+    /** Whether it adds nothing to the others for a sequent without counts. */
+    public boolean isForCounts() {
+        return stage != Stage.FIRST && (tier == NARROW || tier == SENDERS || tier == TRIPLES);
+    }
+
+    /**
+     * How far a search has come.
+     *
+     * @hidden
+     */
+    public enum Stage {
+        /** What proves most obligations. It needs no search of small groups. */
+        FIRST,
+        /** The other short attempts. */
+        SHORT,
+        /** Attempts with their whole budget. */
+        LONG,
+        /** The attempt with most instances. */
+        LAST;
+
+        /** Whether a check gets a part of the budget, and the solver splits on the oldest instances first. */
+        public boolean isShort() {
+            return this == FIRST || this == SHORT;
+        }
+    }
+
+    /**
+     * Which hypotheses the solver gets.
+     *
+     * @hidden
+     */
+    public enum Premises {
+        /** All of them. */
+        ALL,
+        /** Those without which a small group has a counterexample. */
+        NEEDED,
+        /** Those, and then all if the solver runs out of instances: only larger groups may need the others. */
+        NEEDED_OR_ALL
+    }
+
+    /**
+     * Who distinguishes the cases of a hypothesis that is a disjunction with quantifiers.
+     *
+     * @hidden
+     */
+    public enum Cases {
+        /** The solver, in one check. That is cheaper where the hypothesis is irrelevant. */
+        BY_SOLVER,
+        /** Each case is a leaf, in which its witnesses are constants. */
+        SPLIT
+    }
+}
