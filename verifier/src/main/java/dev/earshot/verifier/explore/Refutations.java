@@ -46,7 +46,7 @@ final class Refutations<P extends RoundProcess<?, ?>> {
     }
 
     /** What this search gives; empty if it takes longer, or more memory, than it may, which is noted. */
-    Optional<Counterexample> shown(String claim, Function<Refutations<P>, Counterexample> search) {
+    <T> Optional<T> shown(String claim, Function<Refutations<P>, T> search) {
         try {
             return Optional.of(search.apply(this));
         } catch (Refinement need) {
@@ -78,6 +78,16 @@ final class Refutations<P extends RoundProcess<?, ?>> {
     /** A run whose code throws in the last of this many rounds. */
     Counterexample ofDefinedness(int rounds) {
         return shown(Violation.DEFINEDNESS, rounds, against(-1, rounds));
+    }
+
+    /**
+     * The best run of this many rounds against the claim with this index, or in which code throws if that is -1, with
+     * each coordinator that may follow; none is executed. Empty if it takes longer than it may.
+     */
+    List<Schedule> schedules(int claim, int rounds) {
+        return shown("", it -> against(claim, rounds)).flatMap(found -> found).stream()
+                .flatMap(moves -> Stream.concat(Stream.of(moves), ends(moves)))
+                .toList();
     }
 
     private Optional<Schedule> against(int claim, int rounds) {
@@ -144,7 +154,9 @@ final class Refutations<P extends RoundProcess<?, ?>> {
 
     /** The run with each coordinator of the phase that would begin where it ends: a claim may ask for that one. */
     private Stream<Schedule> ends(Schedule moves) {
-        int last = done.plan().rounds().phase(Math.max(0, moves.rounds().size() - 1));
+        int last = done.plan()
+                .rounds()
+                .phase(setup.firstRound() + Math.max(0, moves.rounds().size() - 1));
         return kept.several()
                 .map(table -> table.continued(last, moves.coordinators()))
                 .orElseGet(() -> IntStream.range(0, moves.n())
@@ -156,6 +168,7 @@ final class Refutations<P extends RoundProcess<?, ?>> {
                         moves.inputs(),
                         coordinators,
                         moves.coins(),
-                        moves.rounds()));
+                        moves.rounds(),
+                        moves.start()));
     }
 }

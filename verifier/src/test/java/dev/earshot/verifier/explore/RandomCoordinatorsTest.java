@@ -126,7 +126,7 @@ class RandomCoordinatorsTest {
     }
 
     /** Writes one protocol. It keeps to two kinds of numbers, so that the reductions often apply. */
-    private static final class Author {
+    static final class Author {
         private final SplittableRandom random;
         private final String[] numbers;
         private final boolean comparesPhases;

@@ -60,7 +60,7 @@ final class KernelLayers {
                     if (added >= 0) {
                         next.add(better);
                         if (next.size() % ENTRIES_UNTIL_CHECKED == 0) {
-                            deadline.check();
+                            deadline.work(ENTRIES_UNTIL_CHECKED);
                         }
                     } else {
                         next.set(~added, better);

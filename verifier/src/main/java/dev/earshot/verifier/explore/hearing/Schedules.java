@@ -14,6 +14,7 @@ import dev.earshot.verifier.explore.symmetry.Symmetry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Builds executable schedules from moves between states whose processes were renamed on the way.
@@ -53,30 +54,36 @@ public final class Schedules<P extends RoundProcess<?, ?>> {
      * The run that starts in the first state.
      *
      * @param states the initial state, and the state before each further move
+     * @param names at index p the name that p has in the first state
      */
-    public Schedule of(List<int[]> states, List<Move> moves) {
-        List<Pid> coordinators = new ArrayList<>();
+    public Schedule of(List<int[]> states, List<Move> moves, int[] names) {
+        Optional<Schedule> origin = plan.setup().origin();
+        List<Pid> staying = origin.map(Schedule::coordinators).orElse(List.of());
+        int first = plan.setup().firstRound();
+        List<Pid> coordinators = new ArrayList<>(staying);
         List<Toss> coins = new ArrayList<>();
-        List<Object> inputs = inputs(states.get(0), coins);
+        List<Object> inputs = origin.map(Schedule::inputs).orElseGet(() -> inputs(states.get(0), coins));
         List<HeardOfSets> rounds = new ArrayList<>();
-        int[] places = identity(n);
+        int[] places = names;
         plan.kept().several().ifPresent(table -> {
             for (int r = 0; r < states.size(); r++) {
-                table.write(plan.rounds().phase(r), plan.layout().coordinatorOf(states.get(r)), coordinators);
+                table.write(plan.rounds().phase(first + r), plan.layout().coordinatorOf(states.get(r)), coordinators);
+            }
+            // where the search chose another one, the run may not show what was found
+            for (int number = 0; number < staying.size(); number++) {
+                coordinators.set(number, staying.get(number));
             }
         });
         if (plan.kept().hasOneCoordinator()) {
             // also in a run without rounds
-            note(Pid.of(plan.layout().coordinatorOf(states.get(0))), coordinators);
+            note(Pid.of(inverse(places)[plan.layout().coordinatorOf(states.get(0))]), 0, coordinators);
         }
         for (int r = 0; r < moves.size(); r++) {
             Move move = moves.get(r);
             int[] state = states.get(r);
             int coordinator = plan.layout().coordinatorOf(state);
-            if (coordinator >= 0
-                    && plan.kept().several().isEmpty()
-                    && r % plan.rounds().perPhase() == 0) {
-                note(Pid.of(inverse(places)[coordinator]), coordinators);
+            if (coordinator >= 0 && plan.kept().several().isEmpty()) {
+                note(Pid.of(inverse(places)[coordinator]), plan.rounds().phase(first + r), coordinators);
             }
             List<PidSet> sets = new ArrayList<>();
             List<HeardOfSets.Altered> altered = new ArrayList<>();
@@ -88,7 +95,7 @@ public final class Schedules<P extends RoundProcess<?, ?>> {
                     LocalMoves.Cause cause = expander.cause(
                             state, move.heard(), move.altered()[places[p]], places[p], move.moved()[places[p]]);
                     for (boolean outcome : cause.tosses()) {
-                        coins.add(new Toss(r, receiver, outcome));
+                        coins.add(new Toss(first + r, receiver, outcome));
                     }
                     cause.altered()
                             .forEach((sender, message) -> altered.add(
@@ -108,16 +115,13 @@ public final class Schedules<P extends RoundProcess<?, ?>> {
                 inputs,
                 coordinators,
                 coins,
-                rounds);
+                rounds,
+                origin.flatMap(Schedule::start));
     }
 
-    /** Notes the coordinator of the next phase, or of all. */
-    private void note(Pid coordinator, List<Pid> coordinators) {
-        if (!plan.kept().hasOneCoordinator()) {
-            coordinators.add(coordinator);
-            return;
-        }
-        while (coordinators.size() <= plan.kept().onlyCoordinator().getAsInt()) {
+    /** Notes the coordinator of the phase, or of all, unless it is known. */
+    private void note(Pid coordinator, int phase, List<Pid> coordinators) {
+        while (coordinators.size() <= plan.kept().onlyCoordinator().orElse(phase)) {
             coordinators.add(coordinator);
         }
     }

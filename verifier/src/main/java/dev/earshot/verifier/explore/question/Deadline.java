@@ -14,7 +14,18 @@ public final class Deadline {
     /** The search for a shortest run takes whole rounds, and may have so many times the steps. */
     private static final long SHORTEST = 25;
 
+    /** The {@linkplain #work work} of running the author's code once. */
+    public static final int EXECUTION = 8;
+
+    private static final long WORK_PER_STEP = 16;
+    /** So much work takes no time, whatever the budget. */
+    private static final long FREE_WORK = 1_000_000;
+    /** The deadline is checked each time that this much more work is done. */
+    private static final int WORK_UNTIL_CHECKED = 1 << 12;
+
     private final ExplorationOptions options;
+    private final long workPerStep;
+    private final AtomicLong work = new AtomicLong();
     private final long started = System.nanoTime();
     private final AtomicLong steps = new AtomicLong();
 
@@ -32,7 +43,17 @@ public final class Deadline {
     }
 
     public Deadline(ExplorationOptions options) {
+        this(options, WORK_PER_STEP);
+    }
+
+    private Deadline(ExplorationOptions options, long workPerStep) {
         this.options = options;
+        this.workPerStep = workPerStep;
+    }
+
+    /** A deadline that starts now, for the searches of shortest runs. */
+    public Deadline forShortest() {
+        return new Deadline(options, SHORTEST * WORK_PER_STEP);
     }
 
     /** Why to stop now, if so. */
@@ -57,6 +78,26 @@ public final class Deadline {
             throw new Passed("more than " + most + " steps");
         }
         check();
+    }
+
+    /**
+     * Counts work that gives no successors, such as listing initial states or the mailboxes of one process. A unit is
+     * one look-up in a table. The budget for it grows with that of steps.
+     *
+     * @throws Passed if the deadline has passed, or there was too much work
+     */
+    public void work(long more) {
+        long done = work.addAndGet(more);
+        if (done / WORK_UNTIL_CHECKED == (done - more) / WORK_UNTIL_CHECKED) {
+            return;
+        }
+        if ((done - FREE_WORK) / workPerStep > options.budget().steps()) {
+            throw new Passed("more work on initial states and mailboxes than "
+                    + options.budget().steps() + " steps allow");
+        }
+        if (done > FREE_WORK) {
+            check();
+        }
     }
 
     /**

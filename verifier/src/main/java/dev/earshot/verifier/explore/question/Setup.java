@@ -6,10 +6,15 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -20,6 +25,8 @@ import java.util.stream.Stream;
 /**
  * What is explored: the algorithm, its inputs, and the claims and assumptions that count.
  *
+ * @param origin where runs start if not in the initial states: a schedule with a start, the coordinators that stay, and
+ *     no rounds
  * @hidden
  */
 @Internal
@@ -29,17 +36,17 @@ public record Setup<P extends RoundProcess<?, ?>>(
         List<Object> domain,
         List<Claim<P>> claims,
         List<GoodPhases<P>> terminations,
-        List<Assumption<P>> assumptions) {
+        List<Assumption<P>> assumptions,
+        Optional<Schedule> origin) {
     public static <P extends RoundProcess<?, ?>> Setup<P> of(Protocol<P> protocol, ExplorationOptions options) {
         List<Claim<P>> all = protocol.spec().claims();
-        List<Assumption<P>> assumed = protocol.spec().assumptions();
         List<GoodPhases<P>> terminations = protocol.spec().terminations();
         refuseUnknown(
                 "claim",
                 options.claims(),
                 Stream.concat(
                         all.stream().map(Claim::name), terminations.stream().map(GoodPhases::name)));
-        refuseUnknown("assumption", options.dropped(), assumed.stream().map(Assumption::name));
+        List<Assumption<P>> assumed = assumptions(protocol, options);
         protocol.brokenConstraint(options.n()).ifPresent(broken -> {
             throw new IllegalArgumentException(protocol.name() + " cannot run as asked: it demands " + broken);
         });
@@ -53,9 +60,48 @@ public record Setup<P extends RoundProcess<?, ?>>(
                 terminations.stream()
                         .filter(phases -> isAsked(options, phases.name()))
                         .toList(),
-                assumed.stream()
-                        .filter(assumption -> !options.dropped().contains(assumption.name()))
-                        .toList());
+                assumed,
+                Optional.empty());
+    }
+
+    /**
+     * The runs from an origin, with one claim; with none if no claim has that name. Lies are also made of its inputs.
+     */
+    public static <P extends RoundProcess<?, ?>> Setup<P> from(
+            Schedule origin, Protocol<P> protocol, String claim, ExplorationOptions options) {
+        ExplorationOptions group = options.withProcesses(origin.n()).withClaims(claim);
+        Map<Object, Object> domain = new LinkedHashMap<>();
+        if (protocol.isAltered()) {
+            protocol.inputs().domain(options.values(), origin.n()).forEach(it -> domain.put(Content.key(it), it));
+        }
+        origin.inputs().forEach(it -> domain.putIfAbsent(Content.key(it), it));
+        return new Setup<>(
+                protocol,
+                constrainsCoordinators(protocol, origin.n())
+                        ? group.withCoordination(ExplorationOptions.Coordination.TAKING_TURNS)
+                        : group,
+                new ArrayList<>(domain.values()),
+                protocol.spec().claims().stream()
+                        .filter(it -> it.name().equals(claim))
+                        .toList(),
+                List.of(),
+                assumptions(protocol, options),
+                Optional.of(origin));
+    }
+
+    /** The assumptions that the options do not drop. */
+    public static <P extends RoundProcess<?, ?>> List<Assumption<P>> assumptions(
+            Protocol<P> protocol, ExplorationOptions options) {
+        List<Assumption<P>> assumed = protocol.spec().assumptions();
+        refuseUnknown("assumption", options.dropped(), assumed.stream().map(Assumption::name));
+        return assumed.stream()
+                .filter(assumption -> !options.dropped().contains(assumption.name()))
+                .toList();
+    }
+
+    /** The round in which runs start, counted from 0. */
+    public int firstRound() {
+        return origin.flatMap(Schedule::start).map(start -> start.round()).orElse(0);
     }
 
     /** Whether a constraint asks for coordinators. It is then known to hold only where they take turns. */
@@ -71,7 +117,7 @@ public record Setup<P extends RoundProcess<?, ?>>(
 
     /** The same without claims but the goals of good phases. */
     public Setup<P> withoutClaims() {
-        return new Setup<>(protocol, options, domain, List.of(), terminations, assumptions);
+        return new Setup<>(protocol, options, domain, List.of(), terminations, assumptions, origin);
     }
 
     private static boolean isAsked(ExplorationOptions options, String claim) {

@@ -230,7 +230,8 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
             before.add(state);
             moves.add(move(state, edge));
         }
-        Schedule schedule = new Schedules<>(plan, step, expander).of(before, moves);
+        Schedule schedule = new Schedules<>(plan, step, expander)
+                .of(before, moves, Schedules.identity(plan.setup().n()));
         Trace trace = Trace.execute(plan.setup().protocol(), schedule, goal.reached() + " never holds");
         boolean closed = clocks != null
                 || contents(trace.states().get(start))

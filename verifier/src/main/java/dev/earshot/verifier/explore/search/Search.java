@@ -144,6 +144,9 @@ public final class Search<P extends RoundProcess<?, ?>> {
         if (!setup.terminations().isEmpty()) {
             return false;
         }
+        if (setup.origin().isPresent() && setup.claims().isEmpty()) {
+            return findings.undefinedDepth() != Findings.NEVER;
+        }
         boolean refuted = false;
         int last = 0;
         for (int i = 0; i < setup.claims().size(); i++) {
@@ -216,6 +219,11 @@ public final class Search<P extends RoundProcess<?, ?>> {
     /** The greatest depth at which a new state was found. */
     public int rounds() {
         return byRound.size() - 1;
+    }
+
+    /** The number of states stored. */
+    public long size() {
+        return visited.size();
     }
 
     /** The states whose successors are not all known. */

@@ -85,7 +85,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         this.setup = setup;
         this.code = forgets ? code : code.withoutTheRest();
         this.refiner = new Refiner(setup, this.code, seesPhases && forgets);
-        this.classes = forgets;
+        this.classes = forgets && setup.origin().isEmpty();
         this.deadline = new Deadline(setup.options());
     }
 
@@ -148,7 +148,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
 
     /** Restarts the deadline, so that later searches get the full budget again. */
     public void startAgain() {
-        deadline = new Deadline(setup.options());
+        deadline = deadline.forShortest();
     }
 
     private SearchSpace<P> numbered(Kept kept) {
@@ -234,7 +234,11 @@ public final class Searches<P extends RoundProcess<?, ?>> {
 
     /** Whether the numbers of rounds matter, no bound was asked for, and some fields can be clocks. */
     private boolean canHaveClocks(SearchSpace<P> plan) {
-        return setup.options().rounds().isEmpty() && failedClocks == 0 && refiner.allowsClocks(plan.kept());
+        // an origin may hold numbers that no phase has given it
+        return setup.origin().isEmpty()
+                && setup.options().rounds().isEmpty()
+                && failedClocks == 0
+                && refiner.allowsClocks(plan.kept());
     }
 
     private int[] clockFields() {
@@ -275,6 +279,8 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         if (asked.isPresent()) {
             return asked.getAsInt();
         }
-        return kept.roundNumber() ? Math.max(setup.n() + 2, 2 * setup.roundsPerPhase()) : -1;
+        return kept.roundNumber()
+                ? Math.max(setup.n() + 2, (setup.origin().isPresent() ? 4 : 2) * setup.roundsPerPhase())
+                : -1;
     }
 }

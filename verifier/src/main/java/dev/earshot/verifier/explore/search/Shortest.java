@@ -56,6 +56,9 @@ public final class Shortest<P extends RoundProcess<?, ?>> {
     private final Expander<P> expander;
     private final List<Level> levels = new ArrayList<>();
 
+    /** For each state of an origin, the names that its processes have in the first level. */
+    private final List<int[]> firstNames = new ArrayList<>();
+
     private int[] from;
     private int fromIndex;
     private Step best;
@@ -112,6 +115,10 @@ public final class Shortest<P extends RoundProcess<?, ?>> {
             int[] canonical = initial.clone();
             representative.make(canonical, names);
             levels.get(0).add(canonical, () -> null, levels.get(0).states.size());
+            if (firstNames.size() < levels.get(0).states.size()
+                    && plan.setup().origin().isPresent()) {
+                firstNames.add(names.clone());
+            }
         });
         for (int r = 0; r < rounds; r++) {
             levels.add(new Level(plan.layout().width()));
@@ -221,6 +228,9 @@ public final class Shortest<P extends RoundProcess<?, ?>> {
             states.add(state);
         }
         return new Schedules<>(plan, step, expander)
-                .of(states, steps.stream().map(Step::move).toList());
+                .of(
+                        states,
+                        steps.stream().map(Step::move).toList(),
+                        firstNames.isEmpty() ? Schedules.identity(n) : firstNames.get(initial));
     }
 }

@@ -112,6 +112,8 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
     /** Whether values could be alike: whether their type tells nothing but equality, and they are few. */
     private static boolean couldBeAlike(Setup<?> setup) {
         return !setup.protocol().isAltered()
+                // an origin may hold any values, and not only inputs
+                && setup.origin().isEmpty()
                 && setup.protocol().spec().given().isEmpty()
                 && setup.domain().size() > 1
                 && setup.domain().size() <= MOST_VALUES_PERMUTED

@@ -37,6 +37,8 @@ public final class LocalMoves<P extends RoundProcess<?, ?>> {
     private static final Comparator<int[]> BY_STATE =
             Comparator.<int[]>comparingInt(pair -> pair[0]).thenComparingInt(pair -> pair[1]);
 
+    private static final int UNTIL_CHECKED = 1024;
+
     private final LocalStep<P> step;
     private final int n;
     private final boolean isAltered;
@@ -45,6 +47,7 @@ public final class LocalMoves<P extends RoundProcess<?, ?>> {
     private final VectorTable keys;
     private final List<Moves> known = new ArrayList<>();
     private long knownBytes;
+    private int received;
     private final int[] key;
     private final int[] mailbox;
 
@@ -287,6 +290,9 @@ public final class LocalMoves<P extends RoundProcess<?, ?>> {
     }
 
     private void receive(Situation at, int heard, Detail detail, int alive) {
+        if (++received % UNTIL_CHECKED == 0) {
+            step.deadline.work(UNTIL_CHECKED);
+        }
         int outcome = step.update(at.round(), at.coordinator(), at.p(), at.local(), mailbox, 0);
         if (check != null) {
             check.check(at, mailbox, outcome);

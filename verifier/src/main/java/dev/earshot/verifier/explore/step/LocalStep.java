@@ -179,10 +179,18 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     }
 
     private int local(P process) {
-        Object[] values = protocol.fields().values(process);
+        return local(protocol.fields().values(process), false);
+    }
+
+    /** The number of a state that the code need not have made. */
+    public int given(List<Object> values) {
+        return local(values.toArray(), true);
+    }
+
+    private int local(Object[] values, boolean given) {
         int before = locals.size();
         int id = locals.id(values);
-        if (symmetric && id >= before) {
+        if (symmetric && (given || id >= before)) {
             for (Object value : values) {
                 Identities.refuse(value);
             }
@@ -333,6 +341,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         if (added < 0) {
             return updated[~added];
         }
+        deadline.work(Deadline.EXECUTION);
         int outcome = doUpdate(round, coordinator, p, local, mailbox, from);
         if (repeats && outcome != doUpdate(round, coordinator, p, local, mailbox, from)) {
             throw doesNotRepeat(round, "update");

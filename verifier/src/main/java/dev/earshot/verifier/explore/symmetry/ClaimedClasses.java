@@ -4,6 +4,7 @@ import dev.earshot.specs.Condition;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Thrown;
+import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.state.InitialClasses;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
@@ -109,6 +110,7 @@ public final class ClaimedClasses<P extends RoundProcess<?, ?>> implements Initi
         if (outcomes > MOST) {
             throw new GlobalView.Unanswered();
         }
+        plan.deadline().work(Deadline.EXECUTION * (long) initials.size());
     }
 
     private void add(int[] state) {

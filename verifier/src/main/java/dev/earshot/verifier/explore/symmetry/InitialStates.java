@@ -1,9 +1,14 @@
 package dev.earshot.verifier.explore.symmetry;
 
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.ExplorationOptions.Budget;
 import dev.earshot.verifier.explore.state.BeyondLimits;
+import dev.earshot.verifier.explore.state.CoordinatorTable;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
@@ -15,6 +20,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -43,6 +50,10 @@ public final class InitialStates {
     public static <P extends RoundProcess<?, ?>> void each(
             SearchSpace<P> plan, LocalStep<P> step, Consumer<int[]> consumer) {
         Protocol<P> protocol = plan.setup().protocol();
+        if (plan.setup().origin().isPresent()) {
+            ofOrigin(plan, step, plan.setup().origin().get(), consumer);
+            return;
+        }
         if (protocol.spec().given().isEmpty()) {
             all(plan, step, state -> consumer.accept(classified(plan, state)));
             return;
@@ -75,6 +86,43 @@ public final class InitialStates {
         }
     }
 
+    /** The state of the origin, with each choice of the coordinators that it leaves open. */
+    private static <P extends RoundProcess<?, ?>> void ofOrigin(
+            SearchSpace<P> plan, LocalStep<P> step, Schedule origin, Consumer<int[]> consumer) {
+        Moment start = origin.start().orElseThrow();
+        StateLayout layout = plan.layout();
+        int[] state = new int[layout.width()];
+        int period = plan.rounds().period();
+        state[StateLayout.ROUND] = period == 0 ? start.round() : start.round() % period;
+        if (layout.alive() >= 0) {
+            state[layout.alive()] = (int) start.alive().bits();
+        }
+        for (int p = 0; p < layout.n(); p++) {
+            state[layout.locals() + p] = step.given(start.now().get(p));
+            if (layout.initials() >= 0) {
+                state[layout.initials() + p] = step.given(start.initial().get(p));
+            }
+        }
+        if (layout.coordinator() < 0) {
+            consumer.accept(state);
+            return;
+        }
+        int phase = plan.rounds().phase(start.round());
+        Optional<CoordinatorTable> several = plan.kept().several();
+        List<Pid> staying = origin.coordinators();
+        for (int c = 0; c < several.map(table -> table.choices(phase)).orElse(layout.n()); c++) {
+            Map<Integer, Pid> chosen = several.isPresent()
+                    ? several.get().chosen(phase, c)
+                    : Map.of(plan.kept().onlyCoordinator().orElse(phase), Pid.of(c));
+            if (chosen.entrySet().stream()
+                    .allMatch(it -> it.getKey() >= staying.size()
+                            || staying.get(it.getKey()).equals(it.getValue()))) {
+                state[layout.coordinator()] = c;
+                consumer.accept(state);
+            }
+        }
+    }
+
     /** The state with its class written into it; only states that satisfy the {@code given} conditions have one. */
     private static int[] classified(SearchSpace<?> plan, int[] state) {
         StateLayout layout = plan.layout();
@@ -103,6 +151,7 @@ public final class InitialStates {
             int[][] locals = new int[n][];
             List<List<Set<Integer>>> byInput = new ArrayList<>();
             for (int p = 0; p < n; p++) {
+                plan.deadline().work((long) Deadline.EXECUTION * domain.size());
                 List<Set<Integer>> own = new ArrayList<>();
                 for (Object input : domain) {
                     own.add(step.initial(p, input, layout.coordinatorOf(state)).keySet());
@@ -177,6 +226,7 @@ public final class InitialStates {
             SearchSpace<P> plan, int[][] locals, int[] state, int p, Consumer<int[]> consumer) {
         StateLayout layout = plan.layout();
         if (p == layout.n()) {
+            plan.deadline().work(Deadline.EXECUTION);
             consumer.accept(state);
             return;
         }
