@@ -3,6 +3,10 @@ package dev.earshot.verifier;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.advice.Adviser;
+import dev.earshot.verifier.advice.Finding;
+import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
@@ -12,6 +16,7 @@ import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
@@ -27,8 +32,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Hints for the author when no proof is found, derived from the claims and the rounds. */
 final class Advice {
@@ -63,7 +71,134 @@ final class Advice {
             Options options,
             List<Obligation> obligations,
             Map<Obligation, Outcome> outcomes) {
-        return claims;
+        if (claims.stream().noneMatch(claim -> isOpen(claim.verdict()))) {
+            return claims;
+        }
+        // a refutation is the answer, and inference cannot succeed beside it
+        boolean mayInfer =
+                !options.quick() && claims.stream().noneMatch(claim -> claim.verdict() instanceof Verdict.Refuted);
+        Adviser adviser = new Adviser(protocol, session, options.proving(), () -> mayInfer ? List.of() : List.of());
+        Asking asking = new Asking(adviser, session.system(), obligations, outcomes, failing(claims), options.quick());
+        return claims.stream()
+                .map(claim -> isOpen(claim.verdict()) ? asking.advised(claim) : claim)
+                .toList();
+    }
+
+    private static boolean isOpen(Verdict verdict) {
+        return verdict instanceof Verdict.Unknown || verdict instanceof Verdict.NotInductive;
+    }
+
+    /** The first invariant or lemma with a counterexample. */
+    private static Optional<String> failing(List<ClaimReport> claims) {
+        return claims.stream()
+                .filter(claim ->
+                        claim.kind().equals("invariant") || claim.kind().equals("lemma"))
+                .filter(claim ->
+                        claim.verdict() instanceof Verdict.Refuted || claim.verdict() instanceof Verdict.NotInductive)
+                .map(ClaimReport::name)
+                .findFirst();
+    }
+
+    /** Puts to the adviser the question that fits each verdict. */
+    private record Asking(
+            Adviser adviser,
+            TransitionSystem system,
+            List<Obligation> obligations,
+            Map<Obligation, Outcome> outcomes,
+            Optional<String> failing,
+            boolean isQuick) {
+        ClaimReport advised(ClaimReport claim) {
+            Optional<ObligationReport> cause = claim.obligations().stream()
+                    .filter(each -> isCause(each.verdict(), claim.verdict()))
+                    .findFirst();
+            Optional<Finding> finding = cause.isPresent()
+                    ? obligation(cause.get()).flatMap(obligation -> finding(obligation, claim))
+                    : wanted(claim).map(adviser::ofUnreached);
+            Verdict verdict = finding.map(it -> with(claim.verdict(), it)).orElse(claim.verdict());
+            List<ObligationReport> told = claim.obligations().stream()
+                    .map(each -> new ObligationReport(
+                            each.name(),
+                            each.where(),
+                            cause.equals(Optional.of(each)) ? verdict : undiagnosed(each),
+                            each.effort(),
+                            each.time(),
+                            each.cached()))
+                    .toList();
+            return new ClaimReport(claim.name(), claim.kind(), claim.where(), verdict, claim.scope(), told);
+        }
+
+        /** An unknown claim has the reason of one obligation, and the bounds of all. */
+        private static boolean isCause(Verdict own, Verdict ofClaim) {
+            return own instanceof Verdict.Unknown one && ofClaim instanceof Verdict.Unknown all
+                    ? one.why().equals(all.why()) && one.leaf().equals(all.leaf())
+                    : own.equals(ofClaim);
+        }
+
+        private Optional<Obligation> obligation(ObligationReport report) {
+            return obligations.stream()
+                    .filter(each -> each.name().equals(report.name()))
+                    .findFirst();
+        }
+
+        /** A step is not called a counterexample to induction if its first state may violate a stated invariant. */
+        private Verdict undiagnosed(ObligationReport report) {
+            return report.verdict() instanceof Verdict.NotInductive
+                            && obligation(report).filter(adviser::isRestricted).isPresent()
+                    ? new Verdict.Unknown(Adviser.RESTRICTED, Optional.empty(), "")
+                    : report.verdict();
+        }
+
+        private Optional<Finding> finding(Obligation obligation, ClaimReport claim) {
+            Verdict verdict = claim.verdict();
+            Optional<Structure> model = Optional.empty();
+            if (obligation.kind() != Obligation.Kind.POSSIBLE) {
+                model = outcomes.get(obligation) instanceof Outcome.Refuted refuted
+                        ? Optional.of(refuted.structure())
+                        : verdict instanceof Verdict.Unknown unknown
+                                        && !unknown.leaf().isEmpty()
+                                ? Optional.empty()
+                                : adviser.counterexample(obligation);
+            }
+            if (verdict instanceof Verdict.NotInductive step) {
+                return model.map(found -> adviser.ofFalse(obligation, found, Optional.of(step.step())));
+            }
+            if (model.isPresent() || isQuick) {
+                return model.map(found -> adviser.ofFalse(obligation, found, Optional.empty()));
+            }
+            Verdict.Unknown unknown = (Verdict.Unknown) verdict;
+            OptionalInt held =
+                    unknown.held().stream().mapToInt(Verdict.Held::to).findFirst();
+            List<Obligation> siblings = claim.obligations().stream()
+                    .filter(each -> isOpen(each.verdict()))
+                    .flatMap(each -> obligation(each).stream())
+                    .toList();
+            return Optional.of(adviser.ofOpen(obligation, unknown.leaf(), held, failing, siblings));
+        }
+
+        /** The state that a run was to reach for the claim. */
+        private Optional<StatedClaim> wanted(ClaimReport claim) {
+            return Stream.concat(
+                            system.claims().stream()
+                                    .filter(each -> each.kind() == StatedClaim.Kind.REACHABLE
+                                            && each.name().equals(claim.name())),
+                            system.terminations().stream()
+                                    .filter(chain -> chain.name().equals(claim.name()))
+                                    .flatMap(chain -> chain.start().stream()))
+                    .filter(each -> !isQuick)
+                    .findFirst();
+        }
+
+        private static Verdict with(Verdict verdict, Finding finding) {
+            Optional<Diagnosis> diagnosis = Optional.of(finding.diagnosis());
+            if (finding.why().isPresent()) {
+                return new Verdict.Unknown(finding.why().get(), Optional.empty(), "", finding.next(), diagnosis);
+            }
+            if (verdict instanceof Verdict.NotInductive step) {
+                return new Verdict.NotInductive(step.step(), step.parts(), finding.next(), diagnosis);
+            }
+            Verdict.Unknown unknown = (Verdict.Unknown) verdict;
+            return new Verdict.Unknown(unknown.why(), unknown.held(), unknown.leaf(), finding.next(), diagnosis);
+        }
     }
 
     /** A sentence that names what an invariant should mention; empty if that is not evident. */

@@ -1,0 +1,118 @@
+package dev.earshot.verifier.advice;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.advice.Finding.Step;
+import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
+import dev.earshot.verifier.diagnosis.Example;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+
+/**
+ * Advises on the open claims of one report. The advice depends on the order of the questions, since they share a budget
+ * of effort, and on nothing else. It never changes whether a claim is proved.
+ */
+public final class Adviser {
+    /** The reason of an obligation that has a counterexample once the author's {@code using} has removed premises. */
+    public static final String RESTRICTED = "it does not follow from what using(…) names";
+
+    private final Session session;
+    private final TransitionSystem system;
+    private final Trials trials;
+    private final FalseObligations falseObligations;
+
+    /**
+     * An adviser with a fresh budget.
+     *
+     * @param inference gives the statements of invariants that close all counterexamples; asked at most once
+     */
+    public Adviser(Protocol<?> protocol, Session session, Settings settings, Supplier<List<String>> inference) {
+        this.session = session;
+        this.system = session.system();
+        this.trials = new Trials(settings, session.groups().allowed(), session::isCancelled);
+        this.falseObligations = new FalseObligations(protocol, trials, inference);
+    }
+
+    /** Whether the author's {@code using} removes premises of the obligation. */
+    public boolean isRestricted(Obligation obligation) {
+        return !FalseObligations.leftOut(new Open(system, obligation)).isEmpty();
+    }
+
+    /** A counterexample to the obligation in a small group, if one is found. */
+    public Optional<Structure> counterexample(Obligation obligation) {
+        return obligation.alternatives().size() == 1
+                ? trials.counterexample(obligation.alternatives().get(0))
+                : Optional.empty();
+    }
+
+    /**
+     * For an obligation with a counterexample.
+     *
+     * @param step the counterexample as the real code executed it, if it did
+     */
+    public Finding ofFalse(Obligation obligation, Structure counterexample, Optional<Trace> step) {
+        return falseObligations.of(new Open(system, obligation), counterexample, step);
+    }
+
+    /**
+     * For an obligation without a proof or a counterexample.
+     *
+     * @param leaf the case that was not proved, as text; empty if no proof failed
+     * @param held up to which n there is no counterexample
+     * @param failing another claim that has a counterexample and that every proof rests on, if there is one
+     * @param siblings all open obligations of the claim
+     */
+    public Finding ofOpen(
+            Obligation obligation, String leaf, OptionalInt held, Optional<String> failing, List<Obligation> siblings) {
+        Open open = new Open(system, obligation);
+        if (obligation.alternatives().isEmpty()) {
+            return unread(open);
+        }
+        if (leaf.isEmpty() && session.possibility(obligation) != Session.Possibility.SEEN) {
+            return new Possibilities(system, trials).ofPremises(open);
+        }
+        return obligation.kind() == Obligation.Kind.POSSIBLE
+                ? new Possibilities(system, trials).ofHeardOf(open)
+                : new MissingProofs(open, trials)
+                        .finding(
+                                leaf,
+                                held,
+                                failing,
+                                siblings.stream()
+                                        .map(each -> new Open(system, each))
+                                        .toList());
+    }
+
+    /** For a reachable claim, or the start of a termination, that no run was found to reach. */
+    public Finding ofUnreached(StatedClaim claim) {
+        return new Possibilities(system, trials).ofUnreached(claim);
+    }
+
+    private Finding unread(Open open) {
+        int round = open.obligation().round();
+        boolean isOutput = open.obligation().name().startsWith(Obligations.OUTPUT);
+        return new Step(
+                        "the code is outside the Java that verify reads, and no run was found in which it throws",
+                        isOutput
+                                ? "let output() give what the state holds, and compute the rest outside the algorithm"
+                                : "let enough() use only the mailbox, the state and integer arithmetic")
+                .of(
+                        Cause.PROVER,
+                        trials.state(new Premises(system).stepping(round))
+                                .map(state -> new Model(system, state)
+                                        .example(
+                                                Example.Source.OPEN_CASE,
+                                                "no counterexample, but a state in which that code runs",
+                                                round)));
+    }
+}

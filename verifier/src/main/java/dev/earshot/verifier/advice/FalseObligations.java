@@ -1,0 +1,226 @@
+package dev.earshot.verifier.advice;
+
+import static dev.earshot.verifier.advice.Texts.quoted;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.advice.Finding.Step;
+import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
+import dev.earshot.verifier.diagnosis.Example;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Advises on obligations that have a counterexample, though no run was found that breaks their claim. */
+final class FalseObligations {
+    private static final String NOT_EXECUTED = "a counterexample of the solver, which the code did not reproduce";
+
+    private final Protocol<?> protocol;
+    private final Trials trials;
+    private final Supplier<List<String>> inference;
+
+    private @Nullable List<String> inferred;
+    /** The claim whose advice shows what was inferred. */
+    private String pastedAt = "";
+
+    /** @param inference gives the statements of invariants that close all counterexamples; none if it finds none */
+    FalseObligations(Protocol<?> protocol, Trials trials, Supplier<List<String>> inference) {
+        this.protocol = protocol;
+        this.trials = trials;
+        this.inference = inference;
+    }
+
+    /** @param step the counterexample as the real code executed it, if it did */
+    Finding of(Open open, Structure counterexample, Optional<Trace> step) {
+        Model model = new Model(open.system(), counterexample);
+        List<Labelled> leftOut = leftOut(open);
+        if (leftOut.stream().allMatch(premise -> model.holds(premise.formula(), Map.of()))) {
+            return fromAll(open, model, step);
+        }
+        return trials.counterexample(Open.assuming(open.sequent(), leftOut))
+                .map(whole -> fromAll(open, new Model(open.system(), whole), Optional.empty())
+                        .because(Adviser.RESTRICTED + ", nor from all invariants and lemmas"))
+                .orElseGet(() -> tooFew(open, model, leftOut));
+    }
+
+    /** The premises that the author's {@code using} removes. */
+    static List<Labelled> leftOut(Open open) {
+        Optional<StatedClaim> claim =
+                open.claim().filter(it -> it.guidance().using().isPresent());
+        if (claim.isEmpty() || open.isInitial()) {
+            return List.of();
+        }
+        List<Labelled> all = new ArrayList<>(open.obligation().consistent());
+        if (open.isAcrossRound()) {
+            all.addAll(new Premises(open.system())
+                    .lemmasFor(claim.get(), open.obligation().round()));
+        }
+        all.removeAll(open.sequent().hypotheses());
+        all.removeIf(premise -> open.system().presence().stream().anyMatch(found -> Open.isOf(premise, found)));
+        return all;
+    }
+
+    /** Drops one left-out claim after the other, as long as small groups have no counterexample. */
+    private Finding tooFew(Open open, Model model, List<Labelled> leftOut) {
+        List<Labelled> needed = leftOut;
+        List<String> names = new ArrayList<>();
+        for (StatedClaim claim : open.system().claims()) {
+            List<Labelled> fewer = needed.stream()
+                    .filter(premise -> !Open.isOf(premise, claim))
+                    .toList();
+            if (fewer.size() < needed.size()) {
+                if (trials.holds(Open.assuming(open.sequent(), fewer))) {
+                    needed = fewer;
+                } else {
+                    names.add(claim.name());
+                }
+            }
+        }
+        Sequent mended = Open.assuming(open.sequent(), needed);
+        String result = trials.proves(mended)
+                ? "then this obligation is proved"
+                : "then no counterexample is found in small groups";
+        Example example = model.example(
+                Example.Source.MODEL,
+                "a counterexample of the solver that satisfies only what using(…) names",
+                open.obligation().round());
+        return new Step(
+                        "the proof needs more than using(…) allows it",
+                        "add " + Texts.arguments(names) + " to " + open.proof() + ".using(…); " + result)
+                .of(Cause.CLAIM, Optional.of(example))
+                .because(Adviser.RESTRICTED);
+    }
+
+    private Finding fromAll(Open open, Model model, Optional<Trace> step) {
+        Optional<Example> example = step.isPresent()
+                ? Optional.empty()
+                : Optional.of(model.example(
+                        Example.Source.MODEL, NOT_EXECUTED, open.obligation().round()));
+        if (open.kind() == Obligation.Kind.IN_RANGE) {
+            return overflow(open).of(Cause.CLAIM, example);
+        }
+        if (open.isInitial()) {
+            return new Step(
+                            "it is false for these inputs or parameters",
+                            "exclude them with spec.given or spec.constrain, unless init should handle them")
+                    .of(Cause.CLAIM, example);
+        }
+        if (open.kind() == Obligation.Kind.ENFORCED) {
+            return new Step(
+                            "these heard-of sets satisfy what is enforced, and not the assumption",
+                            "make the condition of spec.enforce false for them")
+                    .of(Cause.CLAIM, example);
+        }
+        Optional<Ties.Tie> tie = Ties.deciding(open.sequent(), open.round(), model, trials);
+        Step next = new Restated(open, model, trials)
+                .step()
+                .or(() -> inferred(open))
+                .or(() -> tie.map(it -> untied(open, it, step.isPresent())))
+                .orElseGet(() -> excluded(open, step));
+        return next.of(Cause.CLAIM, example, tie.map(Ties.Tie::text).stream().toList());
+    }
+
+    private static Step overflow(Open open) {
+        return new Step("nothing bounds the number", "bound it");
+    }
+
+    private Optional<Step> inferred(Open open) {
+        if (inferred == null) {
+            inferred = inference.get();
+            pastedAt = open.obligation().claim();
+        }
+        if (inferred.isEmpty()) {
+            return Optional.empty();
+        }
+        String evidence = "an invariant is missing, and inference found it";
+        String then = "with " + (inferred.size() == 1 ? "it" : "them") + " this obligation is proved";
+        return Optional.of(
+                pastedAt.equals(open.obligation().claim())
+                        ? new Step(evidence, "paste this into specify; " + then, inferred)
+                        : new Step(evidence, "paste what is shown for " + quoted(pastedAt) + "; " + then));
+    }
+
+    /** @param isExecuted whether the choice that the code makes breaks the claim too */
+    private static Step untied(Open open, Ties.Tie tie, boolean isExecuted) {
+        String evidence = "a proof must allow either message, and without such ties this group has no counterexample";
+        String choose = tie.isOfMaximum()
+                ? "break the tie with maxBy(key, second)"
+                : "choose with min, max or maxBy instead of any";
+        return new Step(
+                evidence,
+                isExecuted
+                        ? "state an invariant" + after(open) + " by which such messages are equal; if they can differ, "
+                                + choose
+                        : choose + ", unless an invariant can say that such messages are equal");
+    }
+
+    private static String after(Open open) {
+        return open.system().rounds().size() > 1 ? " .after(" + open.previous() + ")" : "";
+    }
+
+    /** Says what the missing invariant has to speak of. */
+    private Step excluded(Open open, Optional<Trace> step) {
+        String watched = open.kind() == Obligation.Kind.DEFINED ? Violation.DEFINEDNESS : open.name();
+        List<String> fields = step.map(trace -> new Dependence(protocol, trace, watched).fields())
+                .orElse(List.of());
+        boolean followsLink = open.kind() == Obligation.Kind.LINK
+                && !open.termination()
+                        .orElseThrow()
+                        .links()
+                        .get(0)
+                        .reached()
+                        .name()
+                        .equals(open.sequent().goal().label());
+        String next = (followsLink
+                        ? "strengthen the preceding then(…) so that it"
+                        : "state an invariant" + after(open) + " that")
+                + " excludes " + (step.isPresent() ? "the first state" : "this state");
+        if (!fields.isEmpty()) {
+            List<String> silent =
+                    fields.stream().filter(field -> !isMentioned(open, field)).toList();
+            next += ": the violation depends on " + Texts.joined(fields)
+                    + (silent.isEmpty() ? "" : ", and no premise about that state mentions " + Texts.joined(silent));
+        }
+        return new Step(
+                "it does not follow from the invariants"
+                        + (open.kind() == Obligation.Kind.LINK
+                                ? " and the conditions of this good round"
+                                : "; no run was found that breaks it, so one is probably missing"),
+                next);
+    }
+
+    /** Whether an invariant, or the claim of the preceding good round, speaks of the field before this round. */
+    private static boolean isMentioned(Open open, String field) {
+        List<StatedClaim> stated = new ArrayList<>(open.system().claims());
+        open.termination().ifPresent(chain -> {
+            chain.start().ifPresent(stated::add);
+            chain.links().forEach(link -> stated.add(link.reached()));
+        });
+        Set<Function> mentioned = new HashSet<>();
+        open.sequent().hypotheses().stream()
+                .filter(premise ->
+                        stated.stream().anyMatch(claim -> claim.name().equals(premise.label())))
+                .forEach(premise -> mentioned.addAll(Rewriting.functions(premise.formula())));
+        return field.equals(Dependence.ALIVE)
+                ? mentioned.contains(Vocabulary.ALIVE)
+                : open.system().variables().stream()
+                        .filter(variable -> variable.name().equals(field))
+                        .flatMap(variable -> variable.functions().stream())
+                        .anyMatch(mentioned::contains);
+    }
+}
