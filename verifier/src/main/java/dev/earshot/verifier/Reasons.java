@@ -7,7 +7,7 @@ import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.session.RecordInvariants;
+import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Outcome;
@@ -33,7 +33,7 @@ import java.util.function.Predicate;
  *
  * @param refusals why the code cannot be read; if there are refusals, everything else is empty
  * @param claims in the order in which their obligations are shown
- * @param idle invariants that are not needed to prove the non-invariant claims; empty if any obligation is open
+ * @param idle invariants and lemmas that are not needed to prove the other claims; empty if any obligation is open
  * @param unused assumptions that no proof used; none if something is open
  */
 public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> idle, List<String> unused) {
@@ -42,7 +42,7 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
      *
      * @param claim its name
      * @param open the obligations for which no proof was found
-     * @param invariants those that its proofs used besides itself, by name, with the rounds in which they were used
+     * @param invariants the invariants and lemmas that its proofs used besides itself, by name, with the rounds in which they were used
      * @param assumptions the same of assumptions and constraints
      */
     public record Reason(
@@ -74,7 +74,7 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
         }
         Prover prover = new Prover(options.proving());
         TransitionSystem stated = reading.system().get();
-        TransitionSystem system = RecordInvariants.added(stated, reader.guesses(protocol, stated), prover);
+        TransitionSystem system = RoutineInvariants.added(reader, protocol, stated, prover);
         Session session = new Session(system, prover);
         try (Workers workers = new Workers(options.threads(), progress::at)) {
             List<Obligation> obligations = session.obligations();
@@ -114,7 +114,7 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
                 // without a proof, its dependencies are unknown
                 return new Reasons(List.of(), claims, List.of(), List.of());
             }
-            List<String> invariants = names(StatedClaim::isInvariant);
+            List<String> invariants = names(each -> each.isInvariant() || each.isLemma());
             Set<String> needed = needed(all, new HashSet<>(invariants));
             Set<String> assumed = new HashSet<>();
             claims.forEach(reason -> assumed.addAll(reason.assumptions().keySet()));
@@ -153,7 +153,8 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
             given.addAll(system.constraints());
             List<StatedClaim> invariants = new ArrayList<>(system.presence());
             system.claims().stream()
-                    .filter(each -> each.isInvariant() && !each.name().equals(claim))
+                    .filter(each -> (each.isInvariant() || each.isLemma())
+                            && !each.name().equals(claim))
                     .forEach(invariants::add);
             List<String> open = new ArrayList<>();
             for (int i = 0; i < obligations.size(); i++) {

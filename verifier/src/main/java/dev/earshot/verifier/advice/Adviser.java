@@ -81,6 +81,10 @@ public final class Adviser {
         if (leaf.isEmpty() && session.possibility(obligation) != Session.Possibility.SEEN) {
             return new Possibilities(system, trials).ofPremises(open);
         }
+        if (obligation.kind() == Obligation.Kind.IN_RANGE) {
+            // a counterexample has integers so far from 0 that it is seldom found
+            return FalseObligations.overflow(open).of(Cause.CLAIM, OpenCase.example(open, "", trials));
+        }
         return obligation.kind() == Obligation.Kind.POSSIBLE
                 ? new Possibilities(system, trials).ofHeardOf(open)
                 : new MissingProofs(open, trials)

@@ -15,6 +15,7 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.routine.Overflows;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -135,8 +136,10 @@ final class FalseObligations {
         return next.of(Cause.CLAIM, example, tie.map(Ties.Tie::text).stream().toList());
     }
 
-    private static Step overflow(Open open) {
-        return new Step("nothing bounds the number", "bound it");
+    /** The advice on an integer that may leave its type. */
+    static Step overflow(Open open) {
+        Overflows.Explanation explanation = Overflows.explained(open.system(), open.obligation());
+        return new Step(explanation.cause(), explanation.cure());
     }
 
     private Optional<Step> inferred(Open open) {
