@@ -2,6 +2,7 @@ package dev.earshot.verifier;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Proofs.Decision;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.counterexample.Culprits;
@@ -21,8 +22,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Derives the verdicts on claims from obligations and executions. The invariants are proved together, every other claim
@@ -34,6 +35,7 @@ final class Conclusions {
         GIVEN,
         ASSUMPTION,
         INVARIANT,
+        LEMMA,
         DEFINEDNESS,
         PROPERTY,
         STEP,
@@ -43,45 +45,81 @@ final class Conclusions {
 
     private final TransitionSystem system;
     private final Scopes scopes;
-    private final Function<Obligation, Optional<Sequent>> shown;
     private final String className;
-    private final Map<Obligation, ObligationReport> decided;
+    private final Map<Obligation, Decision> decided;
     private final Map<String, Trace> executions;
     private final Set<String> unreached;
     private final Culprits culprits;
-    private final Set<Obligation> passedOver;
-    private final List<String> unproved;
+    private final boolean isSearchedFully;
 
     /**
      * @param decided every obligation
-     * @param shown the alternative by which an obligation was proved, if that is known
-     * @param passedOver those for which no proof was tried, since a run breaks their claim or one that it depends on
      * @param executions by claim: runs that break it, or that reach it
      * @param unreached the terminations that start from states which no run was seen to reach
+     * @param isSearchedFully whether the searches for runs that reach a claim had their whole budget
      * @param culprits which tell the part of a claim that is false
      */
     Conclusions(
             TransitionSystem system,
             Protocol<?> protocol,
-            Map<Obligation, ObligationReport> decided,
-            Function<Obligation, Optional<Sequent>> shown,
-            Set<Obligation> passedOver,
+            Map<Obligation, Decision> decided,
             Map<String, Trace> executions,
             Set<String> unreached,
+            boolean isSearchedFully,
             Culprits culprits) {
         this.system = system;
         this.className = protocol.type().getName();
         this.scopes = new Scopes(protocol, system, List.copyOf(decided.keySet()));
-        this.shown = shown;
         this.decided = decided;
-        this.passedOver = passedOver;
         this.executions = executions;
         this.unreached = unreached;
+        this.isSearchedFully = isSearchedFully;
         this.culprits = culprits;
-        Set<String> assumptions =
-                system.assumptions().stream().map(StatedClaim::name).collect(Collectors.toSet());
-        this.unproved = decided.keySet().stream()
-                .filter(obligation -> isForAll(obligation, assumptions))
+    }
+
+    /** The obligations that have to be proved for a claim: its own, and those of others that it rests on. */
+    private record Support(List<Obligation> own, List<Obligation> shared) {
+        Stream<Obligation> all() {
+            return Stream.concat(own.stream(), shared.stream());
+        }
+    }
+
+    /**
+     * What a claim rests on. Every claim about runs needs all invariants and lemmas, that every operation is defined,
+     * and that the assumptions can be met. An assumption needs these only if it is shown from invariants.
+     */
+    private Support support(String name, Kind kind) {
+        List<Obligation> own = decided.keySet().stream()
+                .filter(each -> each.claim().equals(name))
+                .toList();
+        boolean standsAlone = switch (kind) {
+            case REACHABLE -> true;
+            case ASSUMPTION -> !scopes.hasInvariants(sequents(name));
+            case GIVEN, INVARIANT, LEMMA, DEFINEDNESS, PROPERTY, STEP, TERMINATION -> false;
+        };
+        return new Support(
+                own,
+                decided.keySet().stream()
+                        .filter(each -> !standsAlone)
+                        .filter(each -> each.isFoundation()
+                                || each.kind() == Obligation.Kind.POSSIBLE
+                                        && system.assumptions().stream()
+                                                .anyMatch(it -> it.name().equals(each.claim())))
+                        .toList());
+    }
+
+    /** Whether the proofs say that no run breaks the claim; that holds even where they may be vacuous. */
+    boolean excludesRunsAgainst(String claim) {
+        Support support = support(claim, Kind.PROPERTY);
+        return (claim.equals(Obligations.DEFINEDNESS) || !support.own().isEmpty())
+                && support.all()
+                        .allMatch(each -> each.kind() == Obligation.Kind.POSSIBLE
+                                || decided.get(each).isProved());
+    }
+
+    /** The claims of those obligations that are known to be false, or for which all was tried. */
+    private List<String> unproved(List<Obligation> obligations) {
+        return obligations.stream()
                 .filter(obligation -> isFailed(obligation) || isBroken(obligation))
                 .map(Obligation::claim)
                 .distinct()
@@ -90,19 +128,13 @@ final class Conclusions {
 
     /** Whether it is known to be false, or all was tried to prove it. */
     private boolean isFailed(Obligation obligation) {
-        Verdict verdict = decided.get(obligation).verdict();
-        return !verdict.isGood() && !(verdict instanceof Verdict.Unknown && passedOver.contains(obligation));
+        Decision decision = decided.get(obligation);
+        return !decision.isProved() && !decision.isPassedOver();
     }
 
     /** Whether a run breaks what is proved from invariants that are false, as well as what is not proved. */
     private boolean isBroken(Obligation obligation) {
         return obligation.isFoundation() && executions.containsKey(obligation.claim());
-    }
-
-    /** Whether every claim rests on it, and not only its own. */
-    private static boolean isForAll(Obligation obligation, Set<String> assumptions) {
-        return obligation.isFoundation()
-                || obligation.kind() == Obligation.Kind.POSSIBLE && assumptions.contains(obligation.claim());
     }
 
     /** The verdict for a proved claim, with the constraints. */
@@ -129,7 +161,8 @@ final class Conclusions {
         List<ClaimReport> claims = new ArrayList<>();
         // what is given is told with each claim; here only if it is not seen to be possible
         system.constraints().stream()
-                .filter(constraint -> unproved.contains(constraint.name()))
+                .filter(constraint ->
+                        !unproved(support(constraint.name(), Kind.GIVEN).own()).isEmpty())
                 .forEach(constraint -> claims.add(report(constraint, Kind.GIVEN)));
         system.assumptions().stream()
                 .filter(assumption -> !of(assumption.name()).isEmpty())
@@ -143,7 +176,7 @@ final class Conclusions {
                     0);
             claims.add(report(Obligations.DEFINEDNESS, Kind.DEFINEDNESS, where, scopes.ofRuns(List.of())));
         }
-        system.claims().forEach(claim -> claims.add(report(claim, kind(claim.kind()))));
+        system.claims().forEach(claim -> claims.add(report(claim, claim.isLemma() ? Kind.LEMMA : kind(claim.kind()))));
         for (GoodRounds chain : system.terminations()) {
             VerdictScope scope = scopes.ofTermination(chain, sequents(chain.name()));
             claims.add(report(chain.name(), Kind.TERMINATION, Proofs.place(className, chain.where()), scope));
@@ -172,8 +205,9 @@ final class Conclusions {
         return decided.keySet().stream()
                 .filter(obligation -> obligation.claim().equals(claim))
                 .flatMap(obligation ->
-                        shown
-                                .apply(obligation)
+                        decided
+                                .get(obligation)
+                                .shown()
                                 .or(() -> obligation.alternatives().stream().findFirst())
                                 .stream())
                 .toList();
@@ -182,13 +216,13 @@ final class Conclusions {
     private List<ObligationReport> of(String claim) {
         return decided.entrySet().stream()
                 .filter(entry -> entry.getKey().claim().equals(claim))
-                .map(Map.Entry::getValue)
+                .map(entry -> entry.getValue().report())
                 .toList();
     }
 
     private ClaimReport report(String name, Kind kind, Place where, VerdictScope scope) {
         List<ObligationReport> obligations = of(name);
-        Verdict verdict = verdict(name, kind, obligations, new Verdict.Proved(scope.constraints()));
+        Verdict verdict = verdict(name, kind, new Verdict.Proved(scope.constraints()));
         List<ObligationReport> told = verdict instanceof Verdict.Refuted
                 ? obligations.stream().map(Conclusions::ofFalseClaim).toList()
                 : obligations;
@@ -213,31 +247,36 @@ final class Conclusions {
                 : it;
     }
 
-    private Verdict verdict(String name, Kind kind, List<ObligationReport> obligations, Verdict.Proved proved) {
+    private Verdict verdict(String name, Kind kind, Verdict.Proved proved) {
         Trace trace = executions.get(name);
         if (kind == Kind.REACHABLE) {
-            return trace != null ? new Verdict.Witnessed(trace) : unknown("no run that reaches it was found");
+            return trace != null
+                    ? new Verdict.Witnessed(trace)
+                    : unknown("no run that reaches it was found"
+                            + (isSearchedFully
+                                    ? ""
+                                    : " by a short search; the full one waits until all obligations are proved"));
         }
         if (trace != null) {
             return new Verdict.Refuted(trace, Proofs.parts(culprits, className, trace));
         }
-        Optional<Verdict> failed = decided.keySet().stream()
-                .filter(obligation -> obligation.claim().equals(name) && isFailed(obligation))
-                .map(obligation -> decided.get(obligation).verdict())
+        Support support = support(name, kind);
+        Optional<Verdict> failed = support.own().stream()
+                .filter(this::isFailed)
+                .map(obligation -> decided.get(obligation).report().verdict())
                 .reduce(Conclusions::worse);
         if (failed.isPresent()) {
             return failed.get();
         }
-        if (obligations.isEmpty()) {
+        if (support.own().isEmpty()) {
             return unknown("nothing is to be proved of it");
         }
-        return kind == Kind.ASSUMPTION && !scopes.hasInvariants(sequents(name)) ? proved : resting(name, proved);
-    }
-
-    /** The verdict on a claim whose own obligations are proved, given the claims that it depends on. */
-    private Verdict resting(String name, Verdict.Proved proved) {
+        List<String> unproved = unproved(support.shared());
         if (!unproved.isEmpty()) {
             return new Verdict.Given(unproved, unproved.stream().anyMatch(this::isBroken));
+        }
+        if (!support.all().allMatch(each -> decided.get(each).isProved())) {
+            throw new AssertionError("an obligation that \"" + name + "\" rests on was passed over without a reason");
         }
         return unreached.contains(name)
                 ? unknown("it is proved from states that no run was found to reach, in groups of up to"

@@ -12,14 +12,20 @@ import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.ExplorationOptions.Budget;
 import dev.earshot.verifier.explore.question.ExplorationOptions.Coordination;
+import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.store.Results;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -43,16 +49,46 @@ final class Meeting<P extends RoundProcess<?, ?>> {
 
     private final Instances<P> instances;
     private final Budget budget;
-    private final BooleanSupplier cancelled;
+    private final Results results;
+    private final Supplier<List<?>> inputs;
+    private final Scheduler scheduler;
+    private final List<Future<Found<P>>> tasks = new ArrayList<>();
+
+    /** How far a group was explored, and the runs that break claims there. */
+    private record Found<P extends RoundProcess<?, ?>>(
+            Explored explored, Map<Counterexample, Protocol<P>> counterexamples) {
+        Found(Explored explored) {
+            this(explored, Map.of());
+        }
+    }
 
     /**
      * @param states the effort for one group: so many, as they are met round by round
-     * @param cancelled asked whether to stop soon
+     * @param inputs the code of the algorithm and of all claims, and what was read of it
      */
-    Meeting(Instances<P> instances, long states, BooleanSupplier cancelled) {
+    Meeting(Instances<P> instances, long states, Results results, Supplier<List<?>> inputs, Scheduler scheduler) {
         this.instances = instances;
         this.budget = new Budget(states, MEMORY, Optional.empty(), STEPS * states);
-        this.cancelled = cancelled;
+        this.results = results;
+        this.inputs = inputs;
+        this.scheduler = scheduler;
+    }
+
+    /** Queues a task for each group, unless they are queued. */
+    void start() {
+        if (!tasks.isEmpty() || scheduler.isCancelled()) {
+            return;
+        }
+        for (int n : GROUPS.keySet()) {
+            List<Protocol<P>> groups = groups(n);
+            if (groups.isEmpty()) {
+                tasks.add(CompletableFuture.completedFuture(
+                        nothing(n, Map.of(), "the constraints exclude it", "n=" + n + " (nothing, for ")));
+            }
+            for (Protocol<P> instance : groups) {
+                tasks.add(scheduler.later("runs beside the proofs", () -> stored(n, instance)));
+            }
+        }
     }
 
     /**
@@ -60,24 +96,31 @@ final class Meeting<P extends RoundProcess<?, ?>> {
      *
      * @throws Disagreement if a run breaks what was proved
      */
-    List<Explored> of(List<ClaimReport> claims, Workers workers) {
+    List<Explored> of(List<ClaimReport> claims) {
         if (claims.stream().noneMatch(Meeting::isProved)) {
             return List.of();
         }
-        List<Supplier<Explored>> covered = new ArrayList<>();
-        for (int n : GROUPS.keySet()) {
-            if (cancelled.getAsBoolean()) {
-                break;
-            }
-            List<Protocol<P>> groups = groups(n);
-            if (groups.isEmpty()) {
-                covered.add(() -> nothing(n, Map.of(), "the constraints exclude it", "n=" + n + " (nothing, for "));
-            }
-            for (Protocol<P> instance : groups) {
-                covered.add(() -> explored(claims, n, instance));
-            }
+        start();
+        List<Explored> explored = new ArrayList<>();
+        for (Future<Found<P>> task : tasks) {
+            Found<P> found = Workers.result(task);
+            found.counterexamples().forEach((broken, instance) -> compare(instance, claims, broken));
+            explored.add(found.explored());
         }
-        return workers.all(covered, any -> "runs beside the proofs", Supplier::get);
+        return explored;
+    }
+
+    /** Only an exploration that took place and broke no claim is stored. */
+    private Found<P> stored(int n, Protocol<P> instance) {
+        Results.Entry<Explored> entry =
+                results.of(Explored.class, () -> List.of(inputs.get(), n, instance.parameters(), budget.states()));
+        return entry.find().map(Found<P>::new).orElseGet(() -> {
+            Found<P> found = explored(n, instance);
+            if (found.counterexamples().isEmpty() && found.explored().states() > 0) {
+                entry.keep(found.explored());
+            }
+            return found;
+        });
     }
 
     /** What was explored, as a note for a report; empty if nothing was to be. */
@@ -92,11 +135,11 @@ final class Meeting<P extends RoundProcess<?, ?>> {
                         : "explored " + groups + " as well: no executed run breaks what is proved");
     }
 
-    private static Explored nothing(int n, Map<String, Integer> group, String why, String text) {
-        return new Explored(n, group, 0, 0, false, 0, text + why + ")");
+    private Found<P> nothing(int n, Map<String, Integer> group, String why, String text) {
+        return new Found<>(new Explored(n, group, 0, 0, false, 0, text + why + ")"));
     }
 
-    private static boolean isProved(ClaimReport claim) {
+    static boolean isProved(ClaimReport claim) {
         return claim.verdict() instanceof Verdict.Proved;
     }
 
@@ -106,16 +149,27 @@ final class Meeting<P extends RoundProcess<?, ?>> {
         return allowed.size() < 2 ? allowed : List.of(allowed.get(0), allowed.get(allowed.size() - 1));
     }
 
-    private Explored explored(List<ClaimReport> claims, int n, Protocol<P> instance) {
+    private Found<P> explored(int n, Protocol<P> instance) {
         Map<String, Integer> group = instance.parameters();
         StringBuilder text = new StringBuilder("n=" + n);
         group.forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
         if (!instance.inputs().isKnown()) {
             return nothing(n, group, "no input values are known", text + " (nothing, for ");
         }
+        ExplorationOptions options = ExplorationOptions.of(n)
+                .withValues(GROUPS.get(n))
+                .withThreads(1)
+                .withBudget(budget)
+                .watchedBy(scheduler::isCancelled, progress -> {});
         Exploration found;
         try {
-            found = explored(instance, n);
+            try {
+                found = explored(instance, options);
+            } catch (ProtocolException e) {
+                // it may ask for coordinators of which not every choice can be explored
+                options = options.withCoordination(Coordination.TAKING_TURNS);
+                found = Explorer.explore(instance, options);
+            }
         } catch (ProtocolException | IllegalArgumentException e) {
             return nothing(n, group, e.getMessage(), text + " (nothing: ");
         }
@@ -123,42 +177,36 @@ final class Meeting<P extends RoundProcess<?, ?>> {
                 && found.summary().tally().byRound().isEmpty()) {
             return nothing(n, group, exhausted.why(), text + " (nothing: ");
         }
+        Map<Counterexample, Protocol<P>> broken = new LinkedHashMap<>();
         if (found instanceof Exploration.Refuted refuted) {
-            refuted.counterexamples().forEach(counterexample -> compare(instance, claims, counterexample));
+            refuted.counterexamples().forEach(counterexample -> broken.put(counterexample, instance));
         }
-        String strength = found.strength().substring(found.strength().indexOf(" values="));
+        Setup<P> setup = Setup.of(instance, options);
+        text.append(" values=").append(setup.domain().size());
+        OptionalInt bound = found.summary().bound();
+        // of the first phases it is told how far it came instead
+        if (bound.isPresent() && !(found instanceof Exploration.Exhausted && bound.getAsInt() == first(instance))) {
+            text.append(" rounds=").append(bound.getAsInt());
+        }
+        text.append(setup.everyChoice() ? "" : " coordinators=turns");
         int rounds = found.summary().tally().byRound().size() - 1;
-        if (found instanceof Exploration.Exhausted) {
-            // how far it came is told instead
-            strength = strength.replace(" rounds=" + first(instance), "");
-        }
         boolean ended = !(found instanceof Exploration.Exhausted || found instanceof Exploration.Refuted);
-        text.append(strength).append(ended ? "" : " up to round " + rounds);
+        text.append(ended ? "" : " up to round " + rounds);
         text.append(Explorer.triesEveryLie(instance, ExplorationOptions.of(n)) ? "" : " with a few lies");
         boolean whole = ended && !(found instanceof Exploration.NotRefuted);
         long states = found.summary().tally().orbits();
-        return new Explored(n, group, GROUPS.get(n), states, whole, rounds, text.toString());
+        return new Found<>(new Explored(n, group, GROUPS.get(n), states, whole, rounds, text.toString()), broken);
     }
 
-    private Exploration explored(Protocol<P> instance, int n) {
-        ExplorationOptions options = ExplorationOptions.of(n)
-                .withValues(GROUPS.get(n))
-                .withThreads(1)
-                .withBudget(budget)
-                .watchedBy(cancelled, progress -> {});
-        try {
-            if (n > SMALLEST) {
-                // where the first phases have too many states already, nothing need be found out about the later ones
-                Exploration first = Explorer.explore(instance, options.withRounds(first(instance)));
-                if (first instanceof Exploration.Exhausted) {
-                    return first;
-                }
+    private static Exploration explored(Protocol<?> instance, ExplorationOptions options) {
+        if (options.n() > SMALLEST) {
+            // where the first phases have too many states already, nothing need be found out about the later ones
+            Exploration first = Explorer.explore(instance, options.withRounds(first(instance)));
+            if (first instanceof Exploration.Exhausted) {
+                return first;
             }
-            return Explorer.explore(instance, options);
-        } catch (ProtocolException e) {
-            // it may ask for coordinators of which not every choice can be explored
-            return Explorer.explore(instance, options.withCoordination(Coordination.TAKING_TURNS));
         }
+        return Explorer.explore(instance, options);
     }
 
     private static int first(Protocol<?> instance) {

@@ -51,6 +51,11 @@ public record Options(
                 false);
     }
 
+    /** The settings for the solver's searches for runs and for cases of the validation. */
+    Settings searching() {
+        return new Settings(proving.attempts(), running, proving.nMin(), proving.nCheck(), proving.nMax());
+    }
+
     /** These options with another number of cases for the validation. */
     public Options validating(int cases) {
         return new Options(

@@ -30,7 +30,7 @@ public interface Progress {
     default void allDecided(List<ObligationReport> obligations) {}
 
     /**
-     * A run breaks a claim. This is reported as soon as it is known, before anything is proved; the report has it
+     * A run breaks a claim. This is reported as soon as it is known; the report has it
      * again.
      *
      * @param claim the name of the claim

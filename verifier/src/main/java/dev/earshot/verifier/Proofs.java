@@ -7,133 +7,321 @@ import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.counterexample.Execution;
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.session.Memo;
+import dev.earshot.verifier.session.Remainder;
+import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Bounds;
-import dev.earshot.verifier.smt.Certificate;
 import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
-import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.smt.SmallGroups;
-import dev.earshot.verifier.store.ProofStore;
-import java.nio.file.Path;
+import dev.earshot.verifier.store.KeptText;
+import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.transition.RoundRelation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * Decides obligations one by one: a proof for all n, an executed counterexample to induction, or neither.
+ * The tasks that decide obligations: a search of small groups for all with the same premises, and then for each a proof
+ * for all n, an executed counterexample to induction, or neither.
  *
  * @param <P> the processes
  */
 final class Proofs<P extends RoundProcess<?, ?>> {
     private final Session session;
-    private final Settings settings;
+    private final List<Obligation> obligations;
+    private final Options options;
+    private final Results results;
+    private final Scheduler scheduler;
     private final Verdict.Proved proved;
-    private final ProofStore store;
     private final Counterexamples<P> counterexamples;
     private final Culprits culprits;
-    private final Advice advice;
-    /**
-     * Proofs kept by this verification: if it used them for other obligations, its effort would depend on the order.
-     */
-    private final Set<Path> made = ConcurrentHashMap.newKeySet();
-
-    /** By obligation, the alternative that could be proved. */
-    private final Map<Obligation, Sequent> shown = new ConcurrentHashMap<>();
-
-    /** What was proved now, and by what. */
-    private final Map<Obligation, Certificate> certificates = new ConcurrentHashMap<>();
-
     private final String className;
+    private final BiConsumer<Obligation, ObligationReport> told;
+    private final Remainder remainder;
+
+    /** By their premises, the obligations that are searched in small groups. */
+    private final Map<List<Labelled>, List<Obligation>> alike = new LinkedHashMap<>();
+
+    private final Memo<List<Labelled>, List<SmallGroups>> searched;
+    private final Memo<Map.Entry<Obligation, Patience>, Results.Entry<Results.Proof>> entries;
 
     /**
-     * @param settings those of the prover
-     * @param proved the verdict to give for a proof
-     * @param store where proofs are kept
+     * What became of an obligation.
+     *
+     * @param shown the alternative that was proved
+     * @param outcome the last answer of the solver; empty if it was not asked, or the proof is from the store
+     * @param isPassedOver whether no proof was tried, since a run breaks its claim or one that it rests on
+     */
+    record Decision(ObligationReport report, Optional<Sequent> shown, Optional<Outcome> outcome, boolean isPassedOver) {
+        boolean isProved() {
+            return report.verdict().isGood();
+        }
+    }
+
+    /**
+     * That all attempts at a proof failed.
+     *
+     * @param text a hash of the sequent as printed: the outcome quotes its names, which no key has
+     */
+    private record Unproved(Outcome.Unknown outcome, String text) {}
+
+    /**
+     * @param prover that of the session
      * @param culprits which tell the part of a claim that is false
+     * @param told is given each obligation as soon as it is decided
      */
     Proofs(
             Session session,
-            Settings settings,
-            Verdict.Proved proved,
-            ProofStore store,
+            Prover prover,
+            List<Obligation> obligations,
+            Options options,
+            Results results,
+            Scheduler scheduler,
             Counterexamples<P> counterexamples,
             Culprits culprits,
-            String className) {
+            String className,
+            BiConsumer<Obligation, ObligationReport> told) {
         this.session = session;
-        this.proved = proved;
-        this.settings = settings;
-        this.store = store;
+        this.obligations = obligations;
+        this.options = options;
+        this.results = results;
+        this.scheduler = scheduler;
+        this.proved = Conclusions.proved(session.system());
         this.counterexamples = counterexamples;
         this.culprits = culprits;
-        this.advice = new Advice(session.system());
         this.className = className;
+        this.told = told;
+        this.remainder = new Remainder(session, scheduler.workers());
+        for (Obligation obligation : obligations) {
+            premises(obligation)
+                    .ifPresent(premises -> alike.computeIfAbsent(premises, any -> new ArrayList<>())
+                            .add(obligation));
+        }
+        this.searched = new Memo<>(
+                premises -> prover.searched(sequents(premises), session.groups().least()));
+        this.entries = new Memo<>(asked -> results.ofProof(asked.getKey(), options.proving(), asked.getValue()));
     }
 
-    /** The report on an obligation that needs no solving: it was proved before, or cannot be decided. */
-    Optional<ObligationReport> known(Obligation obligation) {
+    private static Optional<List<Labelled>> premises(Obligation obligation) {
+        return obligation.alternatives().size() == 1
+                ? Optional.of(obligation.alternatives().get(0).hypotheses())
+                : Optional.empty();
+    }
+
+    private List<Sequent> sequents(List<Labelled> premises) {
+        return alike.get(premises).stream()
+                .map(each -> each.alternatives().get(0))
+                .toList();
+    }
+
+    private Optional<SmallGroups> small(Obligation obligation) {
+        return premises(obligation)
+                .map(premises -> searched.of(premises).get(alike.get(premises).indexOf(obligation)));
+    }
+
+    /** By obligation, the fewest processes in a counterexample, which may be no state that the code can be in. */
+    Map<Obligation, Integer> refuted() {
+        return refuted(any -> true);
+    }
+
+    /** Searches all obligations that have the premises of a wanted one, so that it finds the same whichever that is. */
+    private Map<Obligation, Integer> refuted(Predicate<Obligation> wanted) {
+        Map<List<Obligation>, Future<?>> tasks = new LinkedHashMap<>();
+        for (List<Obligation> group : alike.values()) {
+            if (group.stream().anyMatch(wanted)) {
+                Obligation last = group.get(group.size() - 1);
+                tasks.put(group, scheduler.first("small groups: " + last.name(), () -> small(last)));
+            }
+        }
+        Map<Obligation, Integer> refuted = new LinkedHashMap<>();
+        tasks.forEach((group, task) -> {
+            Workers.result(task);
+            group.forEach(
+                    each -> small(each).flatMap(SmallGroups::refuted).ifPresent(found -> refuted.put(each, found.n())));
+        });
+        return refuted;
+    }
+
+    /** The claims that are proved without those that fail. */
+    Set<String> remainder(Set<String> failing) {
+        return options.quick() ? Set.of() : remainder.claims(failing);
+    }
+
+    /**
+     * Decides the obligations as if no run broke a claim; empty, and no proof is tried, if a small group refutes one.
+     *
+     * @param whenQueued runs once no further task is needed
+     */
+    Optional<Map<Obligation, Decision>> attempt(Runnable whenQueued) {
+        return refuted(each -> stored(each, Patience.WHOLE).isEmpty()).isEmpty()
+                ? Optional.of(decide(Patience.WHOLE, any -> Optional.empty(), whenQueued))
+                : Optional.empty();
+    }
+
+    /** Decides the obligations, and passes over those that these refuted claims make needless. */
+    Map<Obligation, Decision> decide(Set<String> broken) {
+        Map<Obligation, Integer> refuted = refuted();
+        boolean isShaken = obligations.stream()
+                .filter(Obligation::isFoundation)
+                .anyMatch(each -> broken.contains(each.claim()) || refuted.containsKey(each));
+        return decide(isShaken ? Patience.LITTLE : Patience.WHOLE, each -> needless(each, broken), () -> {});
+    }
+
+    /** Why a proof of the obligation would say nothing; empty if it would be useful. */
+    private Optional<String> needless(Obligation obligation, Set<String> broken) {
+        // where code throws in one place, it may be right in all others
+        if (broken.contains(obligation.claim()) && !obligation.claim().equals(Obligations.DEFINEDNESS)) {
+            return Optional.of("no proof was looked for, since a run breaks \"" + obligation.claim() + "\"");
+        }
+        return session.system().claims().stream()
+                .filter(claim -> (claim.isInvariant() || claim.isLemma()) && broken.contains(claim.name()))
+                .filter(claim -> obligation.restsOnInvariants())
+                .findFirst()
+                .map(claim ->
+                        "no proof was looked for, since it rests on \"" + claim.name() + "\", which a run breaks");
+    }
+
+    private Map<Obligation, Decision> decide(
+            Patience patience, Function<Obligation, Optional<String>> needless, Runnable whenQueued) {
+        List<Future<Map<Obligation, Decision>>> tasks = new ArrayList<>();
+        obligations.stream()
+                .collect(Collectors.groupingBy(Proofs::budgetOf, LinkedHashMap::new, Collectors.toList()))
+                .forEach(
+                        (name, sharing) -> tasks.add(scheduler.first(name, () -> inTurn(sharing, patience, needless))));
+        whenQueued.run();
+        Map<Obligation, Decision> decided = new LinkedHashMap<>();
+        obligations.forEach(each -> decided.put(each, null));
+        tasks.forEach(task -> decided.putAll(Workers.result(task)));
+        return decided;
+    }
+
+    /** The obligations of a claim share a budget. Operations that may throw have nothing to do with each other. */
+    private static String budgetOf(Obligation obligation) {
+        return obligation.claim().equals(Obligations.DEFINEDNESS) ? obligation.name() : obligation.claim();
+    }
+
+    /** Decides obligations that share a budget. One that stays open has used it up: the claim cannot be proved. */
+    private Map<Obligation, Decision> inTurn(
+            List<Obligation> sharing, Patience patience, Function<Obligation, Optional<String>> needless) {
+        Map<Obligation, Decision> decided = new HashMap<>();
+        Patience left = patience;
+        for (Obligation obligation : sharing) {
+            Decision decision = decide(obligation, left, needless.apply(obligation));
+            if (decision.report().verdict() instanceof Verdict.Unknown unknown
+                    && !unknown.leaf().isEmpty()) {
+                left = Patience.GLANCE;
+            }
+            if (!session.isCancelled()) {
+                told.accept(obligation, decision.report());
+            }
+            decided.put(obligation, decision);
+        }
+        return decided;
+    }
+
+    private Decision decide(Obligation obligation, Patience patience, Optional<String> needless) {
         long start = System.nanoTime();
         if (obligation.alternatives().isEmpty()) {
-            String why =
-                    "\"" + obligation.name() + "\" is about code that cannot be read as logic, so it is not proved that"
-                            + " it does not throw; "
-                            + (obligation.name().startsWith(Obligations.OUTPUT)
-                                    ? "put out what the state holds, and make texts of it elsewhere"
-                                    : "ask the mailbox and calculate with integers, as in 2 * in.size() > n()");
-            return Optional.of(report(obligation, unknown(why), 0, start, false));
+            ObligationReport report = report(obligation, unknown(unread(obligation)), 0, start, false);
+            return new Decision(report, Optional.empty(), Optional.empty(), false);
         }
-        OptionalLong effort = place(obligation)
-                .filter(place -> !made.contains(place))
-                .map(ProofStore::effort)
-                .orElse(OptionalLong.empty());
-        return effort.isEmpty()
-                ? Optional.empty()
-                : Optional.of(report(obligation, proved, effort.getAsLong(), start, true));
+        if (needless.isPresent()) {
+            return passOver(obligation, needless.get(), true, start);
+        }
+        // what is proved without a failing invariant depends on more than this obligation
+        boolean isPure = !remainder.hasProved(obligation.alternatives().get(0));
+        Optional<Results.Proof> proof =
+                isPure ? stored(obligation, options.quick() ? Patience.WHOLE : patience) : Optional.empty();
+        if (proof.isPresent()) {
+            return new Decision(
+                    report(obligation, proved, proof.get().effort(), start, true),
+                    Optional.of(obligation.alternatives().get(proof.get().alternative())),
+                    Optional.empty(),
+                    false);
+        }
+        return options.quick()
+                ? passOver(obligation, "only mistakes were looked for, and no proof", false, start)
+                : prove(obligation, patience, isPure, start);
     }
 
-    private Optional<Path> place(Obligation obligation) {
-        return obligation.kind() == Obligation.Kind.POSSIBLE ? Optional.empty() : store.place(obligation, settings);
+    private Optional<Results.Proof> stored(Obligation obligation, Patience patience) {
+        return entries.of(Map.entry(obligation, patience))
+                .find()
+                .filter(proof -> proof.alternative() >= 0
+                        && proof.alternative() < obligation.alternatives().size());
     }
 
-    /**
-     * The report on an obligation whose proof would be pointless, with a small counterexample if there is one.
-     *
-     * @param small what is known from small groups, if anything
-     * @param why why a proof is not looked for
-     */
-    ObligationReport passOver(Obligation obligation, Optional<SmallGroups> small, String why) {
-        long start = System.nanoTime();
-        Verdict verdict = small.flatMap(SmallGroups::refuted)
-                .map(refuted -> executed(obligation, refuted.structure()))
+    /** Why an obligation about code that was not read stays open, and what helps. */
+    private String unread(Obligation obligation) {
+        RoundRelation round = session.system().rounds().get(obligation.round());
+        List<String> cures = new ArrayList<>();
+        if (round.waiting().isEmpty()) {
+            cures.add("ask the mailbox and calculate with integers, as in 2 * in.size() > n()");
+        }
+        if (!round.isOutputRead()) {
+            cures.add("put out what the state holds, and make texts of it elsewhere");
+        }
+        return "\"" + obligation.name() + "\" is about code that cannot be read as logic, so it is not proved that"
+                + " it does not throw; " + String.join("; ", cures);
+    }
+
+    /** Tries no proof, and shows a small counterexample if there is one. */
+    private Decision passOver(Obligation obligation, String why, boolean isNeedless, long start) {
+        Optional<SmallGroups> small = small(obligation);
+        Optional<Outcome.Refuted> refuted = small.flatMap(SmallGroups::refuted);
+        Verdict verdict = refuted.map(found -> executed(obligation, found.structure()))
                 .orElseGet(() -> new Verdict.Unknown(
                         why, small.flatMap(SmallGroups::held).map(Proofs::held), ""));
-        return report(obligation, verdict, small.map(SmallGroups::effort).orElse(0L), start, false);
+        return new Decision(
+                report(obligation, verdict, small.map(SmallGroups::effort).orElse(0L), start, false),
+                Optional.empty(),
+                refuted.map(found -> found),
+                isNeedless && refuted.isEmpty());
     }
 
-    /**
-     * Looks for a proof.
-     *
-     * @param small what is known from small groups, if anything
-     */
-    ObligationReport decide(Obligation obligation, Optional<SmallGroups> small, Patience patience) {
-        long start = System.nanoTime();
+    private Decision prove(Obligation obligation, Patience patience, boolean isPure, long start) {
+        Optional<SmallGroups> small = small(obligation);
+        Optional<Results.Entry<Unproved>> attempts = premises(obligation)
+                .filter(any -> isPure && small.orElseThrow().refuted().isEmpty())
+                .map(premises -> results.of(
+                        Unproved.class,
+                        () -> List.of(
+                                obligation.alternatives(),
+                                sequents(premises).stream().map(Sequent::goal).toList(),
+                                options.proving(),
+                                patience)));
+        Optional<Unproved> before =
+                attempts.flatMap(Results.Entry::find).filter(it -> it.text().equals(text(obligation)));
         Outcome outcome = null;
+        Sequent shown = null;
         long effort = 0;
         for (Sequent sequent : obligation.alternatives()) {
-            outcome = small.isPresent() ? session.prove(small.get(), patience) : session.prove(sequent);
+            outcome = before.isPresent()
+                    ? before.get().outcome()
+                    : small.isPresent() ? session.prove(small.get(), patience) : session.prove(sequent);
             effort += outcome.effort();
             if (outcome instanceof Outcome.Proved && isOfNoGroup(obligation, sequent)) {
                 outcome = null;
-            } else if (outcome instanceof Outcome.Proved found) {
-                certificates.put(obligation, found.certificate());
-                shown.put(obligation, sequent);
+            } else if (outcome instanceof Outcome.Proved) {
+                shown = sequent;
                 break;
             }
         }
@@ -149,33 +337,31 @@ final class Proofs<P extends RoundProcess<?, ?>> {
                             + ", so it may say nothing");
             };
         }
-        if (verdict instanceof Verdict.Proved && session.isCancelled()) {
-            verdict = unknown("cancelled, perhaps before the premises were known to be possible");
+        if (session.isCancelled()) {
+            verdict = verdict.isGood()
+                    ? unknown("cancelled, perhaps before the premises were known to be possible")
+                    : verdict;
+        } else if (verdict.isGood() && isPure) {
+            entries.of(Map.entry(obligation, patience))
+                    .keep(new Results.Proof(effort, obligation.alternatives().indexOf(shown)));
+        } else if (outcome instanceof Outcome.Unknown open && before.isEmpty()) {
+            attempts.filter(Results.Entry::isStored).ifPresent(it -> it.keep(new Unproved(open, text(obligation))));
         }
-        if (verdict instanceof Verdict.Proved) {
-            long used = effort;
-            place(obligation).ifPresent(place -> {
-                made.add(place);
-                ProofStore.keep(place, used);
-            });
-        }
-        return report(obligation, verdict, effort, start, false);
+        return new Decision(
+                report(obligation, verdict, effort, start, before.isPresent()),
+                Optional.ofNullable(shown),
+                Optional.ofNullable(outcome),
+                false);
+    }
+
+    private static String text(Obligation obligation) {
+        return KeptText.hash(obligation.alternatives().toString());
     }
 
     /** Whether it speaks only of larger groups than are known to be allowed, of which everything is true. */
     private boolean isOfNoGroup(Obligation obligation, Sequent sequent) {
         return obligation.kind() == Obligation.Kind.POSSIBLE
                 && session.possibility(sequent.hypotheses()) != Session.Possibility.SEEN;
-    }
-
-    /** How an obligation was shown, if it was: the alternative that could be proved. */
-    Optional<Sequent> shown(Obligation obligation) {
-        return Optional.ofNullable(shown.get(obligation));
-    }
-
-    /** By what an obligation was proved in this verification; empty if its proof was kept from an earlier one. */
-    Optional<Certificate> certificate(Obligation obligation) {
-        return Optional.ofNullable(certificates.get(obligation));
     }
 
     private ObligationReport report(Obligation obligation, Verdict verdict, long effort, long start, boolean cached) {
@@ -209,7 +395,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
                             + Math.max(4, session.groups().least())
                             + " is not shown by letting all hear"
                             + " of all, of all that are alive, of the coordinator, of themselves, of all others, or of"
-                            + " nobody" + Advice.possible(obligation));
+                            + " nobody");
                 case NOT_KNOWN -> unknown("no heard-of sets were found that satisfy it, " + searched());
             };
         }
@@ -217,8 +403,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
             return executed(obligation, refuted.structure());
         }
         Outcome.Unknown unknown = (Outcome.Unknown) outcome;
-        return new Verdict.Unknown(
-                unknown.reason(), unknown.held().map(Proofs::held), unknown.leaf(), advice.toTry(obligation, unknown));
+        return new Verdict.Unknown(unknown.reason(), unknown.held().map(Proofs::held), unknown.leaf());
     }
 
     private static Verdict.Held held(Outcome.Held held) {
@@ -251,7 +436,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         if (execution instanceof Execution.Reproduced reproduced) {
             List<Verdict.FalsePart> parts = parts(culprits, className, reproduced.trace());
             return reproduced.trace().schedule().start().isPresent()
-                    ? new Verdict.NotInductive(reproduced.trace(), parts, advice.missing(obligation))
+                    ? new Verdict.NotInductive(reproduced.trace(), parts, "")
                     : new Verdict.Refuted(reproduced.trace(), parts);
         }
         String why = execution instanceof Execution.Undefined undefined

@@ -4,20 +4,20 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.loading.Specifications;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
-import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.routine.RoutineInvariants;
-import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Certificate;
+import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.store.ProtocolCode;
+import dev.earshot.verifier.store.Results;
 import dev.earshot.verifier.transition.TransitionSystem;
-import dev.earshot.verifier.validation.Validator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 
 /**
  * Verifies protocols: reads the compiled code and its claims, proves the claims for every n, and shows an executed run
@@ -36,9 +38,9 @@ public final class Verifier {
     private final Progress progress;
     private final Reader reader;
     private final ProofStore store;
-    private final Prover prover;
-    private final Prover searcher;
     private final Optional<SecondSolver> second;
+    private final Set<Scheduler> running = ConcurrentHashMap.newKeySet();
+    private volatile boolean isCancelled;
 
     /** A verifier with the usual options, quoting sources where builds customarily keep them. */
     public Verifier() {
@@ -50,13 +52,13 @@ public final class Verifier {
         this(options, progress, reader, ProofStore.none());
     }
 
-    /** A verifier with these options that reuses the proofs in the store. */
+    /** A verifier with these options that reuses the results in the store. */
     public Verifier(Options options, Progress progress, Reader reader, ProofStore store) {
         this(options, progress, reader, store, Optional.empty());
     }
 
     /**
-     * A verifier with these options that reuses the proofs in the store.
+     * A verifier with these options that reuses the results in the store.
      *
      * @deprecated use {@link #Verifier(Options, Progress, Reader, ProofStore)}
      */
@@ -77,10 +79,6 @@ public final class Verifier {
         this.store = store;
         this.progress = progress;
         this.reader = reader;
-        this.prover = new Prover(options.proving());
-        Settings proving = options.proving();
-        this.searcher = new Prover(
-                new Settings(proving.attempts(), options.running(), proving.nMin(), proving.nCheck(), proving.nMax()));
     }
 
     /**
@@ -114,8 +112,8 @@ public final class Verifier {
 
     /** Makes running verifications end soon, with unknown for what is not decided; callable from any thread. */
     public void cancel() {
-        prover.cancel();
-        searcher.cancel();
+        isCancelled = true;
+        running.forEach(Scheduler::cancel);
     }
 
     /**
@@ -125,19 +123,52 @@ public final class Verifier {
      * @throws AssertionError if they differ: an error of the reader, not of the protocol
      */
     public List<String> validate(Protocol<?> protocol, Reading reading) {
-        return compared(protocol, reading).notes();
+        return scheduled(scheduler -> new Translation<>(
+                        protocol, reading, new ProtocolCode(protocol), options, results(scheduler), scheduler)
+                .await()
+                .notes());
+    }
+
+    private <R> R scheduled(Function<Scheduler, R> work) {
+        Scheduler scheduler = new Scheduler(options.threads(), progress::at);
+        running.add(scheduler);
+        try (scheduler) {
+            if (isCancelled) {
+                scheduler.cancel();
+            }
+            return work.apply(scheduler);
+        } finally {
+            running.remove(scheduler);
+        }
+    }
+
+    private Results results(Scheduler scheduler) {
+        return new Results(store, () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0);
     }
 
     private <P extends RoundProcess<?, ?>> Report verified(Protocol<P> protocol, Set<String> claims) {
+        return scheduled(scheduler -> verified(protocol, claims, scheduler));
+    }
+
+    private <P extends RoundProcess<?, ?>> Report verified(
+            Protocol<P> protocol, Set<String> claims, Scheduler scheduler) {
         long start = System.nanoTime();
+        Results results = results(scheduler);
+        // the solver is loaded while the code is read
+        Future<Prover> loading = scheduler.workers().start(() -> {
+            results.prepare();
+            return scheduler.prover(options.proving());
+        });
         Reading reading = reader.read(protocol);
+        Prover prover = Workers.result(loading);
         String className = protocol.type().getName();
         if (reading.system().isEmpty()) {
             List<Report.Refusal> refusals = reading.refusals().stream()
                     .map(refusal -> new Report.Refusal(Proofs.place(className, refusal.where()), refusal.toString()))
                     .toList();
-            return report(
-                    protocol,
+            return new Report(
+                    protocol.name(),
+                    className,
                     List.of(),
                     "",
                     refusals,
@@ -145,32 +176,27 @@ public final class Verifier {
                     List.of(),
                     Report.Validation.NONE,
                     List.of(),
+                    0,
+                    environment(protocol),
                     Optional.empty(),
-                    start);
+                    Duration.ofNanos(System.nanoTime() - start));
         }
-        try (Workers workers = new Workers(options.threads(), progress::at)) {
-            return judged(protocol, reading, claims, workers, start);
-        }
-    }
-
-    private <P extends RoundProcess<?, ?>> Report judged(
-            Protocol<P> protocol, Reading reading, Set<String> claims, Workers workers, long start) {
         TransitionSystem whole = reading.system().orElseThrow();
         TransitionSystem asked = claims.isEmpty() ? whole : whole.withClaims(claims);
-        TransitionSystem system = RoutineInvariants.added(reader, protocol, asked, prover);
-        TransitionSystem read = reading.read().orElseThrow();
-        Future<Compared> comparing = workers.start(() -> compared(protocol, reading));
-        Judgement<P> judgement = new Judgement<>(
-                protocol, new Session(system, prover), options, searcher, workers, progress, store, new Culprits(read));
-        Judgement.Verdicts verdicts;
+        TransitionSystem system = withRoutine(RoutineInvariants.of(reader, protocol, asked), prover, results);
+        ProtocolCode code = new ProtocolCode(protocol);
+        Translation<P> translation = new Translation<>(protocol, reading, code, options, results, scheduler);
+        Verification.Verdicts verdicts;
         try {
-            verdicts = judgement.verdicts();
+            verdicts = new Verification<>(
+                            protocol, reading.read().orElseThrow(), system, code, options, results, scheduler, progress)
+                    .verdicts(translation::start);
         } catch (AssertionError e) {
             // if the code was misread, report that error, since it caused this one
-            Workers.result(comparing);
+            translation.await();
             throw e;
         }
-        Compared compared = Workers.result(comparing);
+        Translation.Compared compared = translation.await();
         List<String> notes = new ArrayList<>(reading.notes());
         notes.addAll(RoutineInvariants.notes(system));
         notes.addAll(compared.notes());
@@ -178,23 +204,48 @@ public final class Verifier {
         notes.addAll(Specifications.leftOut(protocol.type()));
         leftOut(whole, system).ifPresent(notes::add);
         Optional<SecondOpinion> opinion =
-                second.map(solver -> opinion(workers, solver, judgement.proofs(), verdicts.decided()));
-        stoppedByClock().ifPresent(notes::add);
-        List<Report.RoundReport> rounds = system.rounds().stream()
-                .map(round -> new Report.RoundReport(
-                        round.name(), Proofs.place(protocol.type().getName(), round.where())))
-                .toList();
-        return report(
-                protocol,
-                rounds,
+                second.map(solver -> opinion(scheduler.workers(), solver, prover, verdicts.decided()));
+        stoppedByClock(scheduler.stoppedByClock()).ifPresent(notes::add);
+        return new Report(
+                protocol.name(),
+                className,
+                system.rounds().stream()
+                        .map(round -> new Report.RoundReport(round.name(), Proofs.place(className, round.where())))
+                        .toList(),
                 system.print(),
                 List.of(),
-                verdicts.claims(),
+                scheduler.isCancelled() ? unchecked(verdicts.claims()) : verdicts.claims(),
                 notes,
                 compared.validation(),
                 verdicts.explored(),
+                scheduler.stoppedByClock(),
+                environment(protocol),
                 opinion,
-                start);
+                Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    /** Which routine invariants were chosen. They have obligations like any other, so the choice is not trusted. */
+    private record Chosen(List<String> invariants) {}
+
+    private TransitionSystem withRoutine(RoutineInvariants routine, Prover prover, Results results) {
+        return routine.with(
+                routine.isNeedless()
+                        ? List.of()
+                        : results.of(
+                                        Chosen.class,
+                                        () -> List.of(routine.system(), routine.guesses(), options.proving()))
+                                .orElse(() -> new Chosen(routine.chosen(prover)))
+                                .invariants());
+    }
+
+    /** A cancellation may have cut a cross-check short, and no claim is proved without all of them. */
+    private static List<ClaimReport> unchecked(List<ClaimReport> claims) {
+        Verdict unknown = new Verdict.Unknown("cancelled, perhaps before the cross-checks ended", Optional.empty(), "");
+        return claims.stream()
+                .map(it -> it.verdict() instanceof Verdict.Proved
+                        ? new ClaimReport(it.name(), it.kind(), it.where(), unknown, it.scope(), it.obligations())
+                        : it)
+                .toList();
     }
 
     /** A note on how many claims were left out, if any. */
@@ -210,32 +261,8 @@ public final class Verifier {
                                 + count + (count == 1 ? " other claim" : " others"));
     }
 
-    /** How what was read was compared with the running code, and what a reader should know of that. */
-    private record Compared(Report.Validation validation, List<String> notes) {}
-
-    private <P extends RoundProcess<?, ?>> Compared compared(Protocol<P> protocol, Reading reading) {
-        TransitionSystem system = reading.system().orElseThrow();
-        TransitionSystem read = reading.read().orElseThrow();
-        Validator<P> validator = new Validator<>(protocol, read, reading.constants(), options.validationSeed());
-        validator.runRandom(options.validationCases());
-        Validator<P> ofProved = Validator.uncovered(protocol, system, reading.constants(), options.validationSeed());
-        ofProved.runRandom(options.validationCases());
-        List<String> notes = new ArrayList<>();
-        int skipped =
-                Math.max(validator.result().impossible(), ofProved.result().impossible());
-        if (2 * skipped > options.validationCases()) {
-            notes.add(skipped + " of " + options.validationCases() + " random cases were not compared with the running"
-                    + " code, since a constructor does not accept their values; more cases make up for that");
-        }
-        Forms.compare(prover, read, system, notes);
-        Report.Validation validation = new BranchCases(searcher, read, validator).run();
-        notes.addAll(validation.notes());
-        return new Compared(validation, notes);
-    }
-
     /** A note that checks timed out, if any did. */
-    private Optional<String> stoppedByClock() {
-        int stopped = prover.stoppedByClock() + searcher.stoppedByClock();
+    private static Optional<String> stoppedByClock(int stopped) {
         return stopped == 0
                 ? Optional.empty()
                 : Optional.of("the clock ended " + stopped + (stopped == 1 ? " check" : " checks")
@@ -243,20 +270,25 @@ public final class Verifier {
                         + " here may be decided on a faster one");
     }
 
-    private SecondOpinion opinion(
-            Workers workers, SecondSolver solver, Proofs<?> proofs, Map<Obligation, ObligationReport> decided) {
+    private static SecondOpinion opinion(
+            Workers workers, SecondSolver solver, Prover prover, Map<Obligation, Proofs.Decision> decided) {
         List<Obligation> proved = decided.keySet().stream()
-                .filter(obligation -> decided.get(obligation).verdict() instanceof Verdict.Proved)
+                .filter(obligation -> decided.get(obligation).isProved())
                 .toList();
+        // no proof is from a store, so each has its certificate
         List<SecondOpinion.Opinion> opinions = workers.all(
                 proved,
                 obligation -> "second solver: " + obligation.name(),
                 obligation -> opinion(
-                        solver, obligation, proofs.certificate(obligation).orElseThrow()));
+                        solver,
+                        prover,
+                        obligation,
+                        ((Outcome.Proved) decided.get(obligation).outcome().orElseThrow()).certificate()));
         return new SecondOpinion(solver.name(), opinions);
     }
 
-    private SecondOpinion.Opinion opinion(SecondSolver solver, Obligation obligation, Certificate certificate) {
+    private static SecondOpinion.Opinion opinion(
+            SecondSolver solver, Prover prover, Obligation obligation, Certificate certificate) {
         try {
             return SecondOpinion.of(solver, obligation.name(), prover.evidence(certificate));
         } catch (InterruptedException e) {
@@ -265,17 +297,7 @@ public final class Verifier {
         }
     }
 
-    private Report report(
-            Protocol<?> protocol,
-            List<Report.RoundReport> rounds,
-            String relations,
-            List<Report.Refusal> refusals,
-            List<Report.ClaimReport> claims,
-            List<String> notes,
-            Report.Validation validation,
-            List<Report.Explored> explored,
-            Optional<SecondOpinion> opinion,
-            long start) {
+    private Map<String, String> environment(Protocol<?> protocol) {
         Map<String, String> environment = new LinkedHashMap<>();
         environment.put("classes", protocol.identity());
         environment.put("origin", protocol.origin());
@@ -283,19 +305,6 @@ public final class Verifier {
         environment.put(
                 "seed", Integer.toString(options.proving().attempts().get(0).seed()));
         environment.put("java", System.getProperty("java.version"));
-        return new Report(
-                protocol.name(),
-                protocol.type().getName(),
-                rounds,
-                relations,
-                refusals,
-                claims,
-                notes,
-                validation,
-                explored,
-                prover.stoppedByClock() + searcher.stoppedByClock(),
-                environment,
-                opinion,
-                Duration.ofNanos(System.nanoTime() - start));
+        return environment;
     }
 }

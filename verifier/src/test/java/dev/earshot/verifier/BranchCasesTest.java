@@ -16,6 +16,7 @@ import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.validation.BranchCases;
 import dev.earshot.verifier.validation.Validator;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 class BranchCasesTest {
     private static final long SEED = 3;
     private static final int CASES = 10;
+    private static final long EFFORT = 300_000;
 
     private static final Protocol<Needles> NEEDLES = Protocol.of(Needles::new);
 
@@ -99,7 +101,7 @@ class BranchCasesTest {
         Validator<Needles> validator = validated(read());
         int open = validator.open().size();
 
-        Report.Validation validation = new BranchCases(prover, read(), validator).run();
+        BranchCases.Reached validation = new BranchCases(prover, read(), validator, EFFORT).run();
 
         assertThat(open).as("seed " + SEED).isGreaterThan(5);
         assertThat(validation.random()).isEqualTo(CASES);
@@ -118,7 +120,7 @@ class BranchCasesTest {
             Validator<Needles> validator = new Validator<>(NEEDLES, mistaken, Set.of(), SEED);
             assertThatCode(() -> validator.runRandom(CASES)).as("seed " + SEED).doesNotThrowAnyException();
 
-            assertThatThrownBy(() -> new BranchCases(prover, mistaken, validator).run())
+            assertThatThrownBy(() -> new BranchCases(prover, mistaken, validator, EFFORT).run())
                     .isInstanceOf(AssertionError.class)
                     .hasMessageContaining("a case made for a branch")
                     .hasMessageContaining("field " + each[0]);

@@ -24,6 +24,7 @@ import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.validation.Forms;
 import dev.earshot.verifier.validation.Validator;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,9 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.report.Samples;
-import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.store.ProofStore;
+import dev.earshot.verifier.store.Results;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,9 +86,10 @@ class MeetingTest {
     }
 
     private static List<Report.Explored> met(List<ClaimReport> claims) {
-        try (Workers workers = new Workers(2, (done, total, task) -> {})) {
-            return new Meeting<>(new Instances<>(MeetingTest::load, List.of("f")), 1_000, () -> false)
-                    .of(claims, workers);
+        try (Scheduler scheduler = new Scheduler(2, (done, total, task) -> {})) {
+            Results none = new Results(ProofStore.none(), () -> false);
+            return new Meeting<>(new Instances<>(MeetingTest::load, List.of("f")), 1_000, none, List::of, scheduler)
+                    .of(claims);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.earshot.cli.verify;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
-import dev.earshot.cli.console.Interruption.Work;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
@@ -23,20 +22,16 @@ import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.report.Format;
-import dev.earshot.verifier.report.ReportStore;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.store.ProofStore;
 import dev.earshot.verifier.variation.Stability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -183,9 +178,8 @@ public final class VerifyCommand implements Command {
         RunFiles files = new RunFiles("verify", console, folder, classPath);
         KeptRuns runs = new KeptRuns(files);
         List<Report> reports;
-        try (Decided decided = new Decided(console, folder);
-                Lookahead ahead = new Lookahead()) {
-            reports = verified(console, protocols, runs, decided, ahead);
+        try (Decided decided = new Decided(console, folder)) {
+            reports = verified(console, protocols, runs, decided);
         } catch (Disagreement e) {
             return contradicted(console, e, files.keep(e.protocol(), e.claim(), e.trace()));
         }
@@ -216,7 +210,7 @@ public final class VerifyCommand implements Command {
                         chosen.removeAll(List.of(entry.name(), entry.type().getName())));
         Map<String, Class<?>> types = new LinkedHashMap<>();
         for (String name : chosen) {
-            // a loader for each, so that its cached report depends only on what was loaded for it
+            // a loader for each, so that no static state is shared
             Class<?> type = Protocols.findProvable(name, classPath.get(console));
             types.putIfAbsent(type.getName(), type);
         }
@@ -236,19 +230,15 @@ public final class VerifyCommand implements Command {
                 .toList();
     }
 
-    private List<Report> verified(
-            Console console, List<Protocol<?>> protocols, KeptRuns runs, Decided decided, Lookahead ahead)
+    private List<Report> verified(Console console, List<Protocol<?>> protocols, KeptRuns runs, Decided decided)
             throws InterruptedException {
-        Queue<Work<Report>> coming = new ArrayDeque<>();
-        for (Protocol<?> protocol : protocols) {
-            coming.add(
-                    seeds == null
-                            ? verified(console, protocol, decided, ahead)
-                            : () -> worst(console, protocol, decided, ahead));
-        }
+        Options usual = Options.seeded(seed).validating(cases);
+        ProofStore store = noCache ? ProofStore.none() : store(console);
         List<Report> reports = new ArrayList<>();
         for (Protocol<?> protocol : protocols) {
-            Report report = coming.remove().get();
+            Report report = seeds == null
+                    ? verified(console, protocol, quick ? usual.quickly() : usual, store, decided)
+                    : worst(console, protocol, decided);
             runs.keep(protocol, report);
             report.secondOpinion().ifPresent(opinion -> keep(console, protocol, opinion));
             reports.add(report);
@@ -288,35 +278,19 @@ public final class VerifyCommand implements Command {
         }
     }
 
-    private Work<Report> verified(Console console, Protocol<?> protocol, Decided decided, Lookahead ahead) {
-        Options usual = Options.seeded(seed).validating(cases);
-        Options options = quick ? usual.quickly() : usual;
-        Set<String> asked = Set.copyOf(claims);
-        Optional<ReportStore> earlier = noCache || second != null
-                ? Optional.empty()
-                : Optional.of(ReportStore.in(console.caches().resolve("reports")));
-        Optional<Report> known = earlier.flatMap(it -> it.find(protocol.type(), protocol.parameters(), options, asked));
-        if (known.isPresent()) {
-            return known::get;
-        }
-        Work<Report> anew = verifiedAnew(console, protocol, options, decided, ahead);
-        return () -> {
-            Report report = anew.get();
-            earlier.ifPresent(it -> it.keep(protocol.type(), protocol.parameters(), options, asked, report));
-            return report;
-        };
+    /** The cache of the command line. */
+    public static ProofStore store(Console console) {
+        return ProofStore.in(console.caches().resolve("results"));
     }
 
     /** Verifies with each seed, and tells how these differ. */
-    private Report worst(Console console, Protocol<?> protocol, Decided decided, Lookahead ahead)
-            throws InterruptedException {
+    private Report worst(Console console, Protocol<?> protocol, Decided decided) throws InterruptedException {
         Map<Integer, Report> bySeed = new LinkedHashMap<>();
         for (int i = 0; i < seeds; i++) {
             int next = (int) ((seed + (long) i) % Integer.MAX_VALUE);
             bySeed.put(
                     next,
-                    verifiedAnew(console, protocol, Options.seeded(next).validating(cases), decided, ahead)
-                            .get());
+                    verified(console, protocol, Options.seeded(next).validating(cases), ProofStore.none(), decided));
         }
         (isReadByPeople() ? console.out() : console.err())
                 .print(StabilityText.of(protocol.name(), seeds, Stability.of(bySeed)) + "\n");
@@ -327,42 +301,24 @@ public final class VerifyCommand implements Command {
                 .orElseThrow();
     }
 
-    /** The verification may begin at once, unless a second solver is asked. It tells its progress when it is awaited. */
-    private Work<Report> verifiedAnew(
-            Console console, Protocol<?> protocol, Options options, Decided decided, Lookahead ahead) {
-        Set<String> asked = Set.copyOf(claims);
+    private Report verified(Console console, Protocol<?> protocol, Options options, ProofStore store, Decided decided)
+            throws InterruptedException {
         Reader reader = SourceFolders.reader(console.directory());
-        if (second != null) {
-            return () -> {
-                try (VerifyProgress told = new VerifyProgress(console, protocol, decided);
-                        CommandSolver solver = new CommandSolver(second)) {
-                    Verifier verifier = new Verifier(options, told, reader, solver);
-                    return told.during(
-                            () -> {
-                                decided.tell();
-                                verifier.cancel();
-                                solver.stop();
-                            },
-                            () -> verifier.verify(protocol, asked));
-                }
-            };
+        try (VerifyProgress told = new VerifyProgress(console, protocol, decided);
+                CommandSolver solver = second == null ? null : new CommandSolver(second)) {
+            Verifier verifier = solver == null
+                    ? new Verifier(options, told, reader, store)
+                    : new Verifier(options, told, reader, solver);
+            return told.during(
+                    () -> {
+                        decided.tell();
+                        verifier.cancel();
+                        if (solver != null) {
+                            solver.stop();
+                        }
+                    },
+                    () -> verifier.verify(protocol, Set.copyOf(claims)));
         }
-        ProofStore store = noCache || seeds != null
-                ? ProofStore.none()
-                : ProofStore.in(console.caches().resolve("proofs"));
-        Lookahead.Started started = ahead.start(
-                progress -> new Verifier(options, progress, reader, store),
-                verifier -> verifier.verify(protocol, asked));
-        return () -> {
-            try (VerifyProgress told = new VerifyProgress(console, protocol, decided)) {
-                return told.during(
-                        () -> {
-                            decided.tell();
-                            ahead.cancel();
-                        },
-                        () -> started.await(told));
-            }
-        };
     }
 
     /** Whether stdout is for people: other formats are for a file, if one is asked for. */

@@ -11,15 +11,14 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Reports a verification's progress on stderr, each false claim as soon as it is known, and how the obligations stand. Results that arrive
- * together with the report are left to the report.
+ * Reports a verification's progress on stderr, the first false claim as soon as it is known, and how the obligations
+ * stand before the cross-checks end.
  */
 final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseable {
     private static final long BEAT_MILLIS = 200;
@@ -27,7 +26,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     private final Protocol<?> protocol;
     private final ProgressBar progress;
     private final Decided decided;
-    private final Queue<String> news = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isRefuted = new AtomicBoolean();
     private final ScheduledExecutorService beat = Executors.newSingleThreadScheduledExecutor(task -> {
         Thread thread = new Thread(task, "earshot-progress");
         thread.setDaemon(true);
@@ -46,16 +45,9 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
      */
     <T> T during(Runnable cancel, Interruption.Work<T> work) throws InterruptedException {
         return Interruption.possible(cancel, () -> {
-            beat.scheduleAtFixedRate(this::tell, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
+            beat.scheduleAtFixedRate(progress::still, BEAT_MILLIS, BEAT_MILLIS, TimeUnit.MILLISECONDS);
             return work.get();
         });
-    }
-
-    private void tell() {
-        for (String line = news.poll(); line != null; line = news.poll()) {
-            progress.say(line);
-        }
-        progress.still();
     }
 
     @Override
@@ -70,7 +62,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void allDecided(List<ObligationReport> obligations) {
-        news.add(soFar(protocol.name(), obligations));
+        progress.say(soFar(protocol.name(), obligations));
     }
 
     /** The verdicts come later, so the line avoids their words. */
@@ -89,7 +81,10 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
     @Override
     public void refuted(String claim, Trace run) {
         Schedule schedule = run.schedule();
-        news.add("REFUTED  " + protocol.name() + "." + claim + "   n=" + schedule.n() + ", "
+        if (isRefuted.getAndSet(true)) {
+            return;
+        }
+        progress.say("REFUTED  " + protocol.name() + "." + claim + "   n=" + schedule.n() + ", "
                 + Words.count(schedule.rounds().size(), "round") + "; the run comes with the report");
     }
 

@@ -13,6 +13,7 @@ import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Checks whether each branch in the code of the rounds can be taken from a state that satisfies the invariants, under
@@ -40,15 +41,49 @@ public final class Branches {
 
     /** One line for each branch of the round that is never taken, or of which that is not known. */
     public List<String> notSeen(RoundRelation round) {
+        return lines(round, obstacles(round));
+    }
+
+    /**
+     * A branch that was not seen to be taken.
+     *
+     * @param branch its place among those of the round
+     * @param isProved whether it is proved that it never is
+     * @param none the largest group up to which no state takes it
+     */
+    record Obstacle(int branch, boolean isProved, int none) {}
+
+    /** Those of one round. */
+    record Obstacles(List<Obstacle> all) {}
+
+    /** What the obstacles of the round depend on, besides the settings of the prover. */
+    List<?> inputs(RoundRelation round) {
+        return List.of(premises.receiving(round.index()), round.branches(), groups, largest);
+    }
+
+    Obstacles obstacles(RoundRelation round) {
+        return new Obstacles(IntStream.range(0, round.branches().size())
+                .mapToObj(index -> obstacle(round, index))
+                .flatMap(Optional::stream)
+                .toList());
+    }
+
+    List<String> lines(RoundRelation round, Obstacles obstacles) {
         List<String> lines = new ArrayList<>();
-        for (Branch branch : round.branches()) {
-            obstacle(round, branch)
-                    .ifPresent(what -> lines.add(branch.where() + " in round " + round.name() + ": " + what));
+        for (Obstacle each : obstacles.all()) {
+            Branch branch = round.branches().get(each.branch());
+            String what = each.isProved()
+                    ? "the code never goes where " + branch.taken() + "; that is impossible for every n"
+                    : OPEN + branch.taken() + "; no state "
+                            + (each.none() < groups.least() ? "" : "of up to " + each.none() + " processes ")
+                            + "was found in which it does";
+            lines.add(branch.where() + " in round " + round.name() + ": " + what);
         }
         return lines;
     }
 
-    private Optional<String> obstacle(RoundRelation round, Branch branch) {
+    private Optional<Obstacle> obstacle(RoundRelation round, int index) {
+        Branch branch = round.branches().get(index);
         String name = "a branch of " + round.name() + " at " + branch.where();
         List<Labelled> state = premises.receiving(round.index());
         List<Labelled> there = new ArrayList<>(state);
@@ -64,10 +99,6 @@ public final class Branches {
             }
         }
         Sequent never = new Sequent(name, there, new Labelled("never", Literal.FALSE));
-        if (prover.proveForAll(never) instanceof Outcome.Proved) {
-            return Optional.of("the code never goes where " + branch.taken() + "; that is impossible for every n");
-        }
-        return Optional.of(OPEN + branch.taken() + "; no state "
-                + (none < groups.least() ? "" : "of up to " + none + " processes ") + "was found in which it does");
+        return Optional.of(new Obstacle(index, prover.proveForAll(never) instanceof Outcome.Proved, none));
     }
 }

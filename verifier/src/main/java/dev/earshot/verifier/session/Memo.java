@@ -17,11 +17,13 @@ public final class Memo<K, V> {
     private final Map<K, FutureTask<V>> known = new ConcurrentHashMap<>();
     private final Function<K, V> work;
 
-    Memo(Function<K, V> work) {
+    /** Answers by this function. */
+    public Memo(Function<K, V> work) {
         this.work = work;
     }
 
-    V of(K question) {
+    /** The answer to the question. */
+    public V of(K question) {
         FutureTask<V> mine = new FutureTask<>(() -> work.apply(question));
         FutureTask<V> first = known.putIfAbsent(question, mine);
         if (first == null) {

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.session;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover.Patience;
@@ -60,6 +61,11 @@ public final class Remainder {
             }
         }
         return Set.of();
+    }
+
+    /** Whether the session has a proof of the sequent from an earlier call of {@link #claims}. */
+    public boolean hasProved(Sequent sequent) {
+        return session.remembered(sequent).isPresent();
     }
 
     /** The claims that every other rests on and of which some obligation is as told. */

@@ -47,9 +47,14 @@ public final class Session {
 
     /** Questions about this algorithm, answered by this prover. */
     public Session(TransitionSystem system, Prover prover) {
+        this(system, prover, SmallestGroups.of(prover, system));
+    }
+
+    /** The same, if the smallest groups that the constraints allow are known. */
+    public Session(TransitionSystem system, Prover prover, SmallestGroups groups) {
         this.system = system;
         this.prover = prover;
-        this.groups = SmallestGroups.of(prover, system);
+        this.groups = groups;
     }
 
     /** The algorithm. */

@@ -32,7 +32,8 @@ public record SmallestGroups(List<Integer> allowed) {
         allowed = List.copyOf(allowed);
     }
 
-    static SmallestGroups of(Prover prover, TransitionSystem system) {
+    /** Searches them with the solver. */
+    public static SmallestGroups of(Prover prover, TransitionSystem system) {
         List<Labelled> constraints = new Premises(system).constraints();
         List<Integer> allowed = new ArrayList<>();
         for (int n = 1; n <= LARGEST && allowed.size() < MANY; n++) {

@@ -1,20 +1,45 @@
 package dev.earshot.verifier.session;
 
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.verifier.smt.UnsupportedPlatformException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** The threads of one verification, which report its progress. They do not keep the program alive. */
 public final class Workers implements AutoCloseable {
     private final ExecutorService threads;
     private final Told told;
+    private final AtomicLong queued = new AtomicLong();
+
+    /** Which tasks a free thread takes first. */
+    enum Rank {
+        FIRST,
+        LATER
+    }
+
+    /** Within a rank, tasks begin in the order in which they were queued. */
+    private record Queued(Runnable task, Rank rank, long number) implements Runnable, Comparable<Queued> {
+        @Override
+        public void run() {
+            task.run();
+        }
+
+        @Override
+        public int compareTo(Queued other) {
+            return rank == other.rank ? Long.compare(number, other.number) : rank.compareTo(other.rank);
+        }
+    }
 
     /** Receives progress reports, from any thread. */
     @FunctionalInterface
@@ -31,12 +56,13 @@ public final class Workers implements AutoCloseable {
 
     /** Creates this many threads. */
     public Workers(int count, Told told) {
-        this.threads = Executors.newFixedThreadPool(count, Workers::daemon);
+        this.threads = new ThreadPoolExecutor(
+                count, count, 0, TimeUnit.SECONDS, new PriorityBlockingQueue<>(), Workers::daemon);
         this.told = told;
     }
 
     /** A solver that hangs can be abandoned. */
-    private static Thread daemon(Runnable task) {
+    static Thread daemon(Runnable task) {
         Thread thread = new Thread(task, "earshot-verifier");
         thread.setDaemon(true);
         return thread;
@@ -66,7 +92,13 @@ public final class Workers implements AutoCloseable {
 
     /** Starts a task in the background; {@link #result} waits for it. */
     public <R> Future<R> start(Callable<R> work) {
-        return threads.submit(work);
+        FutureTask<R> task = new FutureTask<>(work);
+        queue(task, Rank.FIRST);
+        return task;
+    }
+
+    void queue(Runnable task, Rank rank) {
+        threads.execute(new Queued(task, rank, queued.getAndIncrement()));
     }
 
     /** The result of the task; rethrows its exception. */
@@ -79,6 +111,9 @@ public final class Workers implements AutoCloseable {
             }
             if (e.getCause() instanceof ProtocolException ofAuthor) {
                 throw ofAuthor;
+            }
+            if (e.getCause() instanceof UnsupportedPlatformException ofMachine) {
+                throw ofMachine;
             }
             throw new AssertionError("an obligation could not be worked on", e.getCause());
         } catch (InterruptedException e) {

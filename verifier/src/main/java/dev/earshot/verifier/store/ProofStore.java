@@ -1,80 +1,169 @@
 package dev.earshot.verifier.store;
 
-import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
-import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.Settings;
+import java.io.File;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Obligations that were proved before, in a folder: a file for each. Only proofs are stored, so failed obligations are
- * tried again.
+ * The results of earlier verifications, task by task: proofs, translation validation, explorations and runs. A
+ * verification takes from it what an edit has not touched, and reaches the same verdicts as without it.
  *
- * <p>The name of a file is a hash of everything on which the proof depends: what the obligation and its premises say,
- * the solver's version, the settings, and the class files of the prover, so that a changed prover trusts no earlier
- * one. A file that is damaged, or cannot be read or written, counts as missing. The folder may be deleted at any time.
+ * <p>The key of a result is a hash of everything that the task depends on, including the solver's version and
+ * Earshot's own class files. A file that is damaged, or cannot be read or written, counts as missing. The folder may be
+ * deleted at any time, and several processes may share it.
+ *
+ * <p>A folder holds at most 32,768 results and 256 MiB, and memory at most 16 million characters. The results that
+ * were not used for the longest time make room.
  */
 public final class ProofStore {
-    private static final String FORMAT = "earshot-proof/2";
-    private static final Pattern PROOF = Pattern.compile(FORMAT + "\neffort ([0-9]{1,18})\n");
+    /** The first two digits of a key name its subfolder, so a write has to look at one of 256 only. */
+    private static final int SHARD_DIGITS = 2;
+
+    static final int MAX_SHARD_FILES = 128;
+    static final int MAX_SHARD_BYTES = 1 << 20;
+    /** A larger result is not stored. */
+    static final int MAX_RESULT_BYTES = 256 << 10;
+
+    static final long MAX_MEMORY_CHARS = 16_000_000;
+
+    /** A key, or the unfinished file of a process that was killed. */
+    private static final Pattern OWN_FILE = Pattern.compile("[0-9a-f]{64}|\\.[0-9a-f]{64}\\.[0-9]+\\.-?[0-9]+");
 
     private final Optional<Path> folder;
-    private final Optional<String> prover;
+    private final long capacity;
+    private final Predicate<Object> ignored;
+    /** Least recently used first. */
+    private final Map<String, String> memory = new LinkedHashMap<>(16, 0.75f, true);
 
-    private ProofStore(Optional<Path> folder) {
+    private long chars;
+
+    ProofStore(Optional<Path> folder, long capacity, Predicate<Object> ignored) {
         this.folder = folder;
-        this.prover = folder.flatMap(it -> ProverCode.fingerprint());
+        this.capacity = capacity;
+        this.ignored = ignored;
     }
 
-    /** Proofs are kept in the folder, which is made when it is needed. */
+    /** Results are kept in the folder, which is made when it is needed, and in this object. */
     public static ProofStore in(Path folder) {
-        return new ProofStore(Optional.of(folder));
+        return new ProofStore(Optional.of(folder), MAX_MEMORY_CHARS, input -> false);
+    }
+
+    /** Results are kept in this object only, for a program that verifies again after each edit. */
+    public static ProofStore inMemory() {
+        return new ProofStore(Optional.empty(), MAX_MEMORY_CHARS, input -> false);
     }
 
     /** Nothing is kept. */
     public static ProofStore none() {
-        return new ProofStore(Optional.empty());
+        return new ProofStore(Optional.empty(), 0, input -> false);
     }
 
-    /** The place of the obligation's proof; empty if nothing is kept. */
+    /** The place of the obligation's proof; empty if nothing is kept in files. */
     public Optional<Path> place(Obligation obligation, Settings settings) {
-        return folder.flatMap(it -> prover.map(code -> it.resolve(name(obligation, settings, code))));
-    }
-
-    private static String name(Obligation obligation, Settings settings, String code) {
-        Fingerprint fingerprint = new Fingerprint();
-        StringBuilder text = new StringBuilder();
-        for (String line : List.of(FORMAT, code, settings.toString())) {
-            text.append(line).append('\n');
-        }
-        text.append(obligation.kind()).append('\n');
-        for (Sequent sequent : obligation.alternatives()) {
-            text.append("alternative ")
-                    .append(KeptText.hex(fingerprint.of(sequent)))
-                    .append('\n');
-        }
-        for (Labelled premise : obligation.consistent()) {
-            text.append("consistent ")
-                    .append(KeptText.hex(fingerprint.of(premise.formula())))
-                    .append('\n');
-        }
-        return KeptText.hash(text.toString());
+        return new Results(this, () -> false)
+                .ofProof(obligation, settings, Patience.WHOLE)
+                .key()
+                .flatMap(this::place);
     }
 
     /** The effort of the proof that is kept at the place, if one is. */
     public static OptionalLong effort(Path place) {
-        Matcher proof = PROOF.matcher(KeptText.read(place).orElse(""));
-        return proof.matches() ? OptionalLong.of(Long.parseLong(proof.group(1))) : OptionalLong.empty();
+        return KeptText.read(place).flatMap(text -> RecordText.read(Results.Proof.class, text)).stream()
+                .mapToLong(Results.Proof::effort)
+                .findFirst();
     }
 
     /** Keeps a proof. */
     public static void keep(Path place, long effort) {
-        KeptText.keep(place, FORMAT + "\neffort " + effort + "\n");
+        KeptText.keep(place, RecordText.write(new Results.Proof(effort, 0)));
+    }
+
+    boolean isNone() {
+        return folder.isEmpty() && capacity == 0;
+    }
+
+    Predicate<Object> ignored() {
+        return ignored;
+    }
+
+    private Optional<Path> place(String key) {
+        return folder.map(it -> it.resolve(key.substring(0, SHARD_DIGITS)).resolve(key));
+    }
+
+    Optional<String> read(String key) {
+        synchronized (memory) {
+            String known = memory.get(key);
+            if (known != null) {
+                return Optional.of(known);
+            }
+        }
+        return place(key)
+                .flatMap(place -> KeptText.read(place).map(text -> {
+                    remember(key, text);
+                    markUsed(place.toFile());
+                    return text;
+                }));
+    }
+
+    private static void markUsed(File file) {
+        long now = System.currentTimeMillis();
+        if (now - file.lastModified() > TimeUnit.HOURS.toMillis(1)) {
+            // in a folder that cannot be written nothing is evicted either
+            file.setLastModified(now);
+        }
+    }
+
+    void write(String key, String text) {
+        if (text.getBytes(StandardCharsets.UTF_8).length <= MAX_RESULT_BYTES) {
+            remember(key, text);
+            place(key).ifPresent(place -> {
+                KeptText.keep(place, text);
+                evict(place.toFile());
+            });
+        }
+    }
+
+    private void remember(String key, String text) {
+        synchronized (memory) {
+            String old = memory.put(key, text);
+            chars += old == null ? key.length() + text.length() : text.length() - old.length();
+            for (var each = memory.entrySet().iterator(); chars > capacity; each.remove()) {
+                Map.Entry<String, String> eldest = each.next();
+                chars -= eldest.getKey().length() + eldest.getValue().length();
+            }
+        }
+    }
+
+    /** Deletes the oldest results beside a new one, until their subfolder is within its bounds. */
+    private static void evict(File added) {
+        File[] files = added.getParentFile()
+                .listFiles((parent, name) -> OWN_FILE.matcher(name).matches());
+        List<File> all = new ArrayList<>(files == null ? List.of() : List.of(files));
+        long bytes = all.stream().mapToLong(File::length).sum();
+        if (all.size() <= MAX_SHARD_FILES && bytes <= MAX_SHARD_BYTES) {
+            return;
+        }
+        // another process may change the times while they are sorted
+        Map<File, Long> used = new LinkedHashMap<>();
+        all.forEach(file -> used.put(file, file.equals(added) ? Long.MAX_VALUE : file.lastModified()));
+        all.sort(Comparator.comparing(used::get));
+        while (all.size() > MAX_SHARD_FILES || bytes > MAX_SHARD_BYTES && all.size() > 1) {
+            File oldest = all.remove(0);
+            bytes -= oldest.length();
+            oldest.delete();
+        }
     }
 }

@@ -38,10 +38,13 @@ public final class ProverCode {
     /** By which the library that reads class files is told from another version of it. */
     private static final String CLASS_READER = "org/objectweb/asm/ClassReader.class";
 
+    /** A jar of up to so many bytes is hashed as it is, which is faster than unpacking it. */
+    private static final long SMALL_JAR = 8 << 20;
+
     private ProverCode() {}
 
     /**
-     * A hash of their contents and the solver's version, the same for the same build; empty where they cannot be read.
+     * A hash of their contents and the versions of the solver and the JVM, the same for the same build; empty where they cannot be read.
      */
     public static Optional<String> fingerprint() {
         return Known.FINGERPRINT;
@@ -56,6 +59,9 @@ public final class ProverCode {
         try {
             MessageDigest digest = KeptText.sha256();
             digest.update(Prover.version().getBytes(StandardCharsets.UTF_8));
+            for (String property : List.of("java.vm.vendor", "java.vm.version", "os.name", "os.arch")) {
+                add(digest, property, System.getProperty(property, "").getBytes(StandardCharsets.UTF_8));
+            }
             for (Path place : places(RoundProcess.class, ProverCode.class)) {
                 Map<String, byte[]> classes = Files.isDirectory(place) ? inFolder(place) : inJar(place);
                 if (classes.isEmpty()) {
@@ -109,6 +115,9 @@ public final class ProverCode {
     }
 
     private static Map<String, byte[]> inJar(Path file) throws IOException {
+        if (Files.size(file) <= SMALL_JAR) {
+            return Map.of("jar", Files.readAllBytes(file));
+        }
         Map<String, byte[]> classes = new TreeMap<>();
         try (JarFile jar = new JarFile(file.toFile())) {
             for (JarEntry entry : jar.stream().toList()) {

@@ -3,7 +3,6 @@ package dev.earshot.verifier.validation;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeSet;
@@ -16,14 +15,14 @@ import java.util.TreeSet;
  */
 record Aims(List<Long> integers, List<String> texts) {
     /**
-     * What the terms of the system mention, and what its class files do.
+     * What the terms mention, and what their class files do.
      *
      * @param constants integers as {@code Long} and texts as {@code String}
      */
-    static Aims of(TransitionSystem system, Collection<?> constants) {
+    static Aims of(List<Root> roots, Collection<?> constants) {
         TreeSet<Long> integers = new TreeSet<>();
         TreeSet<String> texts = new TreeSet<>();
-        for (Root root : Root.of(system)) {
+        for (Root root : roots) {
             Rewriting.visit(root.term(), part -> {
                 if (part instanceof Literal literal && literal.sort() == Sort.INT) {
                     integers.add(literal.value());
@@ -38,5 +37,12 @@ record Aims(List<Long> integers, List<String> texts) {
             }
         }
         return new Aims(List.copyOf(integers), List.copyOf(texts));
+    }
+
+    /** The same with the integers that nearly all code mentions, so that most statements have the same aims. */
+    Aims withSmallIntegers() {
+        TreeSet<Long> more = new TreeSet<>(integers);
+        more.addAll(List.of(-1L, 0L, 1L, 2L, 3L));
+        return new Aims(List.copyOf(more), texts);
     }
 }

@@ -29,7 +29,7 @@ final class Choices {
     private final List<Coin> coins;
 
     private final World world;
-    private final List<List<Boolean>> tosses = new ArrayList<>();
+    private final List<List<Boolean>> tosses;
     private final int[] used;
     private final int[] tossed;
     private final Set<Function> pending = new HashSet<>();
@@ -40,6 +40,7 @@ final class Choices {
         this.coins = new ArrayList<>(coins);
         this.process = process;
         this.world = world;
+        this.tosses = new ArrayList<>();
         this.used = new int[world.n];
         this.tossed = new int[world.n];
         for (int p = 0; p < world.n; p++) {
@@ -47,6 +48,16 @@ final class Choices {
             coins.forEach(coin -> own.add(world.random.nextBoolean()));
             tosses.add(own);
         }
+    }
+
+    /** The same for another form of the code that runs with the first one's coins. */
+    Choices(Var process, List<Coin> coins, Choices first) {
+        this.coins = new ArrayList<>(coins);
+        this.process = process;
+        this.world = first.world;
+        this.tosses = first.tosses;
+        this.used = first.used;
+        this.tossed = new int[world.n];
     }
 
     /** The outcomes that were drawn, for the code. */

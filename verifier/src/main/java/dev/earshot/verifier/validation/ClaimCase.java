@@ -1,7 +1,6 @@
 package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.GoodPhases;
-import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost;
@@ -23,31 +22,38 @@ import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** Compares the claims. */
 final class ClaimCase<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
-    private final TransitionSystem system;
     private final World world;
-    private final Compared comparison;
     private final Structure structure;
-    private final Moved moved;
-    private final int rounds;
+    private final GlobalState<P> now;
+    private final GlobalState<P> hearing;
+    private final GlobalState<P> start;
+    private final GlobalState<P> after;
 
-    ClaimCase(Protocol<P> protocol, TransitionSystem system, Moved moved, World world, Compared comparison) {
+    ClaimCase(Protocol<P> protocol, World world) {
         this.protocol = protocol;
-        this.system = system;
-        this.moved = moved;
         this.world = world;
-        this.comparison = comparison;
         this.structure = world.structure();
-        this.rounds = system.rounds().size();
+        List<P> processes = processes(Tense.NOW, world.round());
+        this.now = global(processes, world.round(), world.alive);
+        this.hearing = global(processes, world.round(), world.alive).hearing(world.heardOf());
+        this.start = global(processes(Tense.INITIAL, 0), 0, PidSet.all(world.n));
+        this.after = global(
+                processes(Tense.AFTER, world.round() + 1),
+                world.round() + 1,
+                world.alive.and(world.heardOf().safeKernel()));
     }
 
-    private GlobalState<P> global(Tense moment, int round, PidSet alive, HeardOfSets hearing) {
+    private List<P> processes(Tense moment, int round) {
         List<P> processes = new ArrayList<>();
         for (int p = 0; p < world.n; p++) {
             ProcessHost<P> host = protocol.host(world.n, Pid.of(p), world::coordinator, Coins.none());
@@ -55,148 +61,187 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
             host.moveTo(round);
             processes.add(host.process());
         }
-        return new GlobalState<>(processes, rounds, round, alive)
-                .hearing(hearing)
-                .altering(protocol.isAltered());
+        return processes;
     }
 
-    void compare() {
-        Spec<P> spec = protocol.spec();
-        GlobalState<P> now = global(Tense.NOW, world.round(), world.alive, null);
-        GlobalState<P> hearing = global(Tense.NOW, world.round(), world.alive, world.heardOf());
-        GlobalState<P> start = global(Tense.INITIAL, 0, PidSet.all(world.n), null);
-        GlobalState<P> after = global(
-                Tense.AFTER, world.round() + 1, world.alive.and(world.heardOf().safeKernel()), null);
-        for (int i = 0; i < system.claims().size(); i++) {
-            StatedClaim read = system.claims().get(i);
-            Claim<P> stated = spec.claims().get(i);
-            if (stated instanceof Claim.OfState<P> state) {
-                compare(read, world.index, () -> state.claim().holds(now));
-            } else if (stated instanceof Claim.OfPair<P> pair && pair.kind() == Claim.Kind.STEP) {
-                compare(read, world.index, () -> pair.claim().holds(hearing, after));
-            } else if (stated instanceof Claim.OfPair<P> pair) {
-                compare(read, world.index, () -> pair.claim().holds(start, now));
+    private GlobalState<P> global(List<P> processes, int round, PidSet alive) {
+        return new GlobalState<>(processes, world.system.rounds().size(), round, alive).altering(protocol.isAltered());
+    }
+
+    /** Compares what each form states; the code of a statement runs once for all of them. */
+    void compare(List<Validator.Form> forms, Compared comparison) {
+        Statements statements = new Statements(comparison);
+        forms.forEach(form -> statements.compare(form.system(), form.moved()));
+        forms.get(0).system().enforced().ifPresent(any -> statements.enforced(forms));
+        comparison.look(Root.Stage.CLAIM, world.index, structure);
+    }
+
+    /** What some code gave, or threw. */
+    private record Outcome(boolean value, Throwable thrown) {}
+
+    /** Which code ran, and on which states. */
+    private record Call(Object code, String when) {}
+
+    /** The comparisons of one validator in this case. */
+    private final class Statements {
+        private final Spec<P> spec = protocol.spec();
+        private final Compared comparison;
+        private final Map<Call, Outcome> outcomes = new HashMap<>();
+        /** The terms that the outcome of each call agrees with. Two forms have most in common. */
+        private final Map<Call, Object> agreeing = new HashMap<>();
+
+        Statements(Compared comparison) {
+            this.comparison = comparison;
+        }
+
+        private <T> Optional<T> named(List<T> all, Function<T, String> name, String wanted) {
+            for (T each : all) {
+                if (name.apply(each).equals(wanted)) {
+                    return Optional.of(each);
+                }
+            }
+            return Optional.empty();
+        }
+
+        void compare(TransitionSystem system, Moved moved) {
+            for (StatedClaim read : system.claims()) {
+                claim(read, named(spec.claims(), Claim::name, read.name()).orElseThrow(), moved);
+            }
+            for (StatedClaim read : system.assumptions()) {
+                Assumption<P> stated =
+                        named(spec.assumptions(), Assumption::name, read.name()).orElseThrow();
+                compare(read, world.index, read.name(), () -> stated.claim().holds(hearing));
+            }
+            for (StatedClaim read : system.constraints()) {
+                BooleanSupplier code = named(spec.constraints(), Spec.Constraint::name, read.name())
+                        .<BooleanSupplier>map(stated ->
+                                () -> stated.condition().holds(now.processes().get(0)))
+                        .orElseGet(() -> {
+                            Assumption<P> given = named(spec.given(), Assumption::name, read.name())
+                                    .orElseThrow();
+                            return () -> given.claim().holds(start);
+                        });
+                compare(read, 0, read.name(), code);
+            }
+            for (GoodRounds read : system.terminations()) {
+                termination(
+                        read,
+                        named(spec.terminations(), GoodPhases::name, read.name())
+                                .orElseThrow(),
+                        moved);
             }
         }
-        for (int i = 0; i < system.assumptions().size(); i++) {
-            Assumption<P> stated = spec.assumptions().get(i);
-            compare(
-                    system.assumptions().get(i),
-                    world.index,
-                    () -> stated.claim().holds(hearing));
-        }
-        int constraints = spec.constraints().size();
-        for (int i = 0; i < constraints; i++) {
-            Spec.Constraint<P> stated = spec.constraints().get(i);
-            compare(
-                    system.constraints().get(i),
-                    0,
-                    () -> stated.condition().holds(now.processes().get(0)));
-        }
-        for (int i = constraints; i < system.constraints().size(); i++) {
-            Assumption<P> stated = spec.given().get(i - constraints);
-            compare(system.constraints().get(i), 0, () -> stated.claim().holds(start));
-        }
-        for (int i = 0; i < system.terminations().size(); i++) {
-            termination(system.terminations().get(i), spec.terminations().get(i), now, hearing);
-        }
-        system.enforced().ifPresent(read -> enforced(read, spec.enforced().orElseThrow(), now));
-        moved(spec, start, after);
-        world.look(Root.Stage.CLAIM, world.index, structure);
-    }
 
-    /** What becomes of a claim in obligations: said of the initial state, and of the end of the round. */
-    private void moved(Spec<P> spec, GlobalState<P> start, GlobalState<P> after) {
-        for (int i = 0; i < system.claims().size(); i++) {
-            StatedClaim read = system.claims().get(i);
-            if (spec.claims().get(i) instanceof Claim.OfState<P> state) {
-                atStart(read, () -> state.claim().holds(start));
-                atEnd(read, () -> state.claim().holds(after));
-            } else if (spec.claims().get(i) instanceof Claim.OfPair<P> pair && pair.kind() != Claim.Kind.STEP) {
-                atStart(read, () -> pair.claim().holds(start, start));
-                atEnd(read, () -> pair.claim().holds(start, after));
-            }
-        }
-        for (int i = 0; i < system.terminations().size(); i++) {
-            List<GoodRounds.Link> links = system.terminations().get(i).links();
-            for (int j = 0; j < links.size(); j++) {
-                GoodPhases.Link<P> link = spec.terminations().get(i).links().get(j);
-                atEnd(links.get(j).reached(), () -> link.claim().holds(after));
-            }
-        }
-    }
-
-    private void atStart(StatedClaim read, BooleanSupplier code) {
-        moved.initially(read).ifPresent(said -> equal(read, "initially", said, code));
-    }
-
-    private void atEnd(StatedClaim read, BooleanSupplier code) {
-        moved.after(world.index, read).ifPresent(said -> equal(read, "after the round", said, code));
-    }
-
-    private void equal(StatedClaim read, String when, Moved.Said said, BooleanSupplier code) {
-        boolean[] outcome = new boolean[1];
-        if (!world.affords(said.formula()) || !world.affords(said.inRange())) {
-            return;
-        }
-        boolean goesOn = Compared.thrownBy(() -> outcome[0] = code.getAsBoolean()) == null;
-        if (goesOn && Evaluator.holds(said.inRange(), structure)) {
-            comparison.equal(
-                    "\"" + read.name() + "\" " + when, outcome[0], () -> Evaluator.holds(said.formula(), structure));
-        }
-    }
-
-    private void termination(GoodRounds read, GoodPhases<P> stated, GlobalState<P> now, GlobalState<P> hearing) {
-        read.start()
-                .ifPresent(claim -> compare(
-                        claim,
-                        world.index,
-                        () -> stated.start().orElseThrow().claim().holds(now)));
-        for (int i = 0; i < read.links().size(); i++) {
-            GoodPhases.Link<P> link = stated.links().get(i);
-            for (int j = 0; j < link.conditions().size(); j++) {
-                Assumption<P> condition = link.conditions().get(j);
-                compare(
-                        read.links().get(i).conditions().get(j),
-                        world.index,
-                        () -> condition.claim().holds(hearing));
-            }
-            compare(
-                    read.links().get(i).reached(),
-                    world.index,
-                    () -> link.claim().holds(now));
-        }
-    }
-
-    private void enforced(Enforced read, Spec.Enforced<P> stated, GlobalState<P> now) {
-        StatedClaim.At at = read.at().get(world.index);
-        for (int p : world.watched) {
-            int heard = world.random.nextInt(world.n + 1);
-            P process = now.processes().get(p);
-            Map<Var, Value> variables =
-                    Map.of(read.process(), new Value.Process(p), read.heard(), new Value.Int(heard));
-            compare("what is enforced", at, variables, () -> stated.claim().holds(process, heard));
-        }
-    }
-
-    private void compare(StatedClaim read, int index, BooleanSupplier code) {
-        read.at(index).ifPresent(at -> compare("\"" + read.name() + "\"", at, Map.of(), code));
-    }
-
-    private void compare(String what, StatedClaim.At at, Map<Var, Value> variables, BooleanSupplier code) {
-        if (!world.affords(at.formula())) {
-            return;
-        }
-        for (Definedness each : at.defined()) {
-            if (!world.affords(each.condition())) {
+        /** As it is read, and as obligations say it: of the initial state, and of the end of the round. */
+        private void claim(StatedClaim read, Claim<P> stated, Moved moved) {
+            if (stated instanceof Claim.OfPair<P> pair && pair.kind() == Claim.Kind.STEP) {
+                compare(read, world.index, read.name(), () -> pair.claim().holds(hearing, after));
                 return;
             }
+            compare(read, world.index, read.name(), () -> holds(stated, now));
+            moved.initially(read)
+                    .ifPresent(
+                            said -> equal(read, new Call(read.name(), "initially"), said, () -> holds(stated, start)));
+            atEnd(read, read.name(), moved, () -> holds(stated, after));
         }
-        boolean[] outcome = new boolean[1];
-        Throwable thrown = Compared.thrownBy(() -> outcome[0] = code.getAsBoolean());
-        if (comparison.defined(what, thrown, at.defined(), structure, variables)) {
-            comparison.equal(
-                    what, outcome[0], () -> JavaValues.truth(Evaluator.evaluate(at.formula(), structure, variables)));
+
+        private boolean holds(Claim<P> claim, GlobalState<P> state) {
+            return claim instanceof Claim.OfPair<P> pair
+                    ? pair.claim().holds(start, state)
+                    : ((Claim.OfState<P>) claim).claim().holds(state);
+        }
+
+        private void atEnd(StatedClaim read, Object id, Moved moved, BooleanSupplier code) {
+            moved.after(world.index, read).ifPresent(said -> equal(read, new Call(id, "after the round"), said, code));
+        }
+
+        private void termination(GoodRounds read, GoodPhases<P> stated, Moved moved) {
+            read.start()
+                    .ifPresent(claim -> compare(
+                            claim,
+                            world.index,
+                            read.name(),
+                            () -> stated.start().orElseThrow().claim().holds(now)));
+            for (int i = 0; i < read.links().size(); i++) {
+                GoodPhases.Link<P> link = stated.links().get(i);
+                for (int j = 0; j < link.conditions().size(); j++) {
+                    Assumption<P> condition = link.conditions().get(j);
+                    compare(
+                            read.links().get(i).conditions().get(j),
+                            world.index,
+                            List.of(read.name(), i, j),
+                            () -> condition.claim().holds(hearing));
+                }
+                StatedClaim reached = read.links().get(i).reached();
+                List<Object> id = List.of(read.name(), i);
+                compare(reached, world.index, id, () -> link.claim().holds(now));
+                atEnd(reached, id, moved, () -> link.claim().holds(after));
+            }
+        }
+
+        /** No other statement draws a number, so the others do not depend on whether this one shares the case. */
+        void enforced(List<Validator.Form> forms) {
+            Spec.Enforced<P> stated = spec.enforced().orElseThrow();
+            for (int p : world.watched) {
+                int heard = world.random.nextInt(world.n + 1);
+                P process = now.processes().get(p);
+                for (Validator.Form form : forms) {
+                    Enforced read = form.system().enforced().orElseThrow();
+                    compare(
+                            "what is enforced",
+                            read.at().get(world.index),
+                            Map.of(read.process(), new Value.Process(p), read.heard(), new Value.Int(heard)),
+                            new Call(p, ""),
+                            () -> stated.claim().holds(process, heard));
+                }
+            }
+        }
+
+        private Outcome outcome(Call call, BooleanSupplier code) {
+            return outcomes.computeIfAbsent(call, any -> {
+                boolean[] value = new boolean[1];
+                Throwable thrown = Compared.thrownBy(() -> value[0] = code.getAsBoolean());
+                return new Outcome(value[0], thrown);
+            });
+        }
+
+        private void equal(StatedClaim read, Call call, Moved.Said said, BooleanSupplier code) {
+            if (said.equals(agreeing.put(call, said))
+                    || !world.affords(said.formula())
+                    || !world.affords(said.inRange())) {
+                return;
+            }
+            Outcome outcome = outcome(call, code);
+            if (outcome.thrown() == null && Evaluator.holds(said.inRange(), structure)) {
+                comparison.equal(
+                        "\"" + read.name() + "\" " + call.when(),
+                        outcome.value(),
+                        () -> Evaluator.holds(said.formula(), structure));
+            }
+        }
+
+        private void compare(StatedClaim read, int index, Object id, BooleanSupplier code) {
+            read.at(index).ifPresent(at -> compare("\"" + read.name() + "\"", at, Map.of(), new Call(id, ""), code));
+        }
+
+        private void compare(
+                String what, StatedClaim.At at, Map<Var, Value> variables, Call call, BooleanSupplier code) {
+            List<Object> terms = List.of(at.formula(), at.defined());
+            if (terms.equals(agreeing.put(call, terms)) || !world.affords(at.formula())) {
+                return;
+            }
+            for (Definedness each : at.defined()) {
+                if (!world.affords(each.condition())) {
+                    return;
+                }
+            }
+            Outcome outcome = outcome(call, code);
+            if (comparison.defined(what, outcome.thrown(), at.defined(), structure, variables)) {
+                comparison.equal(
+                        what,
+                        outcome.value(),
+                        () -> JavaValues.truth(Evaluator.evaluate(at.formula(), structure, variables)));
+            }
         }
     }
 }

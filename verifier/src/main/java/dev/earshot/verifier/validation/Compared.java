@@ -15,12 +15,21 @@ import java.util.function.Supplier;
 final class Compared {
     private final String subject;
     private final World world;
+    private final Coverage coverage;
     private long made;
     private long outOfRange;
 
-    Compared(String subject, World world) {
+    Compared(String subject, World world, Coverage coverage) {
+        this.coverage = coverage;
         this.subject = subject;
         this.world = world;
+    }
+
+    /** Looks which conditions turn out how. */
+    void look(Root.Stage stage, int round, Structure structure) {
+        if (world.isLookedAt()) {
+            coverage.look(stage, round, structure, world::affords);
+        }
     }
 
     /** How many results were not compared, since an integer leaves its type. */

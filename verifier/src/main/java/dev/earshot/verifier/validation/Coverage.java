@@ -11,7 +11,6 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Which conditions of what was read were true, and which were false, where that decided what came of them.
@@ -63,14 +63,9 @@ final class Coverage {
         }
     }
 
-    /** Of everything that was read. */
-    static Coverage of(TransitionSystem system) {
-        return new Coverage(Root.of(system));
-    }
-
-    /** Of nothing, where nobody asks. */
-    static Coverage none() {
-        return new Coverage(List.of());
+    /** Of the conditions in these terms. */
+    static Coverage of(List<Root> roots) {
+        return new Coverage(roots);
     }
 
     /** Looks which ways are taken where the code of this stage of this round runs, as far as it can be afforded. */
@@ -102,6 +97,13 @@ final class Coverage {
     /** How many conditions are not looked at, since that would cost too much. */
     int passedOver() {
         return passedOver;
+    }
+
+    /** All ways, in the order of the terms. */
+    List<Way> all() {
+        return conditions.values().stream()
+                .flatMap(condition -> Stream.of(condition.ways))
+                .toList();
     }
 
     /** The ways that were not taken so far. */

@@ -10,7 +10,6 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.InitialState;
-import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
@@ -20,13 +19,18 @@ import java.util.Map;
 /** Compares {@code init}. */
 final class InitialCase<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
+    private final List<TransitionSystem> forms;
     private final TransitionSystem system;
     private final World world;
     private final Compared comparison;
 
-    InitialCase(Protocol<P> protocol, TransitionSystem system, World world, Compared comparison) {
+    InitialCase(Protocol<P> protocol, List<TransitionSystem> forms, World world, Compared comparison) {
         this.protocol = protocol;
-        this.system = system;
+        this.system = forms.get(0);
+        TransitionSystem last = forms.get(forms.size() - 1);
+        boolean isSame =
+                last.variables().equals(system.variables()) && last.initial().equals(system.initial());
+        this.forms = isSame ? List.of(system) : forms;
         this.world = world;
         this.comparison = comparison;
     }
@@ -38,27 +42,31 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
      *     parameters
      */
     boolean compare() {
-        InitialState initial = system.initial();
         List<Object> inputs = new ArrayList<>();
-        Choices choices = new Choices(initial.process(), initial.coins(), world);
-        Structure before = choices.made(before(inputs), List.of());
-        world.look(Root.Stage.INIT, 0, before);
-        Structure.Builder after = Structure.of(world.n);
-        for (Layout.Update update : initial.updates()) {
-            States.update(update, before, after, world);
+        Choices choices =
+                new Choices(system.initial().process(), system.initial().coins(), world);
+        Structure known = before(inputs);
+        List<States.Step> steps = new ArrayList<>();
+        for (TransitionSystem form : forms) {
+            InitialState initial = form.initial();
+            Choices own = steps.isEmpty() ? choices : new Choices(initial.process(), initial.coins(), choices);
+            steps.add(States.Step.of(form, own, own.made(known, List.of()), initial.updates(), world));
         }
-        Structure result = after.build();
+        comparison.look(Root.Stage.INIT, 0, steps.get(0).before());
         boolean constantsFit = true;
         for (int p : world.watched) {
             ProcessHost<P> host = protocol.host(world.n, Pid.of(p), world::coordinator, choices.coins());
             Object input = inputs.get(p);
             Throwable thrown = Compared.thrownBy(() -> host.init(input));
-            Map<Var, Value> self = Map.of(initial.process(), new Value.Process(p));
-            constantsFit &= world.parameters.isEmpty() || isInRange(before, self);
-            if (comparison.defined("init", thrown, initial.defined(), before, self)) {
-                States.compare(protocol, host.process(), p, result, world, comparison, "after init");
-                if (!initial.coins().isEmpty()) {
-                    choices.compareTosses(p, comparison);
+            Map<Var, Value> self = Map.of(system.initial().process(), new Value.Process(p));
+            constantsFit &= world.parameters.isEmpty() || isInRange(steps.get(0).before(), self);
+            for (States.Step step : steps) {
+                InitialState initial = step.form().initial();
+                if (comparison.defined("init", thrown, initial.defined(), step.before(), self)) {
+                    States.compare(protocol, host.process(), p, step, world, comparison, "after init");
+                    if (!initial.coins().isEmpty()) {
+                        step.choices().compareTosses(p, comparison);
+                    }
                 }
             }
         }
@@ -72,7 +80,8 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
                 .made(before(new ArrayList<>()), List.of());
         for (int p : world.watched) {
             Map<Var, Value> self = Map.of(system.initial().process(), new Value.Process(p));
-            comparison.defined("the constructor", thrown, system.initial().defined(), before, self);
+            forms.forEach(form ->
+                    comparison.defined("the constructor", thrown, form.initial().defined(), before, self));
         }
     }
 

@@ -9,7 +9,7 @@ import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Enforced;
 import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -39,10 +40,27 @@ record Root(String what, Optional<CodePlace> where, Stage stage, int round, List
     /** Everything that was read of an algorithm and its claims; each term once. */
     static List<Root> of(TransitionSystem system) {
         Collecting all = new Collecting();
-        system.initial().updates().forEach(update -> all.add("init", update));
-        all.defined("init", 0, system.initial().defined());
+        all.add(system.initial());
         all.stage = Stage.ROUND;
         system.rounds().forEach(all::add);
+        return withStatements(system, all);
+    }
+
+    /** What was read of one round, with {@code init} if it is the first; without a round, of the statements. */
+    static List<Root> of(TransitionSystem system, OptionalInt round) {
+        Collecting all = new Collecting();
+        if (round.isEmpty()) {
+            return withStatements(system, all);
+        }
+        if (round.getAsInt() == 0) {
+            all.add(system.initial());
+        }
+        all.stage = Stage.ROUND;
+        all.add(system.rounds().get(round.getAsInt()));
+        return List.copyOf(all.roots);
+    }
+
+    private static List<Root> withStatements(TransitionSystem system, Collecting all) {
         all.stage = Stage.CLAIM;
         List<StatedClaim> claims = new ArrayList<>(system.constraints());
         claims.addAll(system.assumptions());
@@ -71,8 +89,9 @@ record Root(String what, Optional<CodePlace> where, Stage stage, int round, List
             }
         }
 
-        void add(String what, Layout.Update update) {
-            add(what, Optional.empty(), 0, update.arguments(), update.value());
+        void add(InitialState initial) {
+            initial.updates().forEach(update -> add("init", Optional.empty(), 0, update.arguments(), update.value()));
+            defined("init", 0, initial.defined());
         }
 
         void defined(String what, int round, List<Definedness> defined) {

@@ -16,7 +16,6 @@ import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Definedness;
-import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
@@ -25,6 +24,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Compares one round: what is sent to whom, then the update of every process. */
@@ -32,20 +32,24 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final World world;
     private final Compared comparison;
-    private final RoundRelation round;
-    private final List<Definedness> sendDefined;
-    private final List<Definedness> updateDefined;
+    private final List<TransitionSystem> forms;
     private final List<Outgoing<Object>> sent = new ArrayList<>();
     /** What arrives, by receiver and sender, where messages may be altered. */
     private Object[][] arrived = {};
 
-    RoundCase(Protocol<P> protocol, TransitionSystem system, World world, Compared comparison) {
+    RoundCase(Protocol<P> protocol, List<TransitionSystem> forms, World world, Compared comparison) {
         this.protocol = protocol;
         this.world = world;
         this.comparison = comparison;
-        this.round = system.rounds().get(world.index);
-        this.sendDefined = defined(round.sender());
-        this.updateDefined = defined(round.process());
+        TransitionSystem first = forms.get(0);
+        TransitionSystem last = forms.get(forms.size() - 1);
+        boolean isSame =
+                last.variables().equals(first.variables()) && round(last).equals(round(first));
+        this.forms = isSame ? List.of(first) : forms;
+    }
+
+    private RoundRelation round(TransitionSystem form) {
+        return form.rounds().get(world.index);
     }
 
     void compare() {
@@ -60,8 +64,9 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         for (PidSet set : world.heardOf().sets()) {
             heard.add(set.minus(threw));
         }
-        if (round.arrival().isPresent()) {
-            alter(round.arrival().get(), HeardOfSets.of(heard));
+        Optional<Arrival> arrival = round(forms.get(0)).arrival();
+        if (arrival.isPresent()) {
+            alter(arrival.get(), HeardOfSets.of(heard));
         } else if (!threw.isEmpty()) {
             world.hear(HeardOfSets.of(heard), arrived);
         }
@@ -82,6 +87,11 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
             }
         }
         world.hear(heard.altering(altered), arrived);
+        forms.forEach(form -> compareSafe(round(form)));
+    }
+
+    private void compareSafe(RoundRelation round) {
+        Arrival arrival = round.arrival().orElseThrow();
         Structure before = world.structure();
         for (int p : world.watched) {
             for (int q = 0; q < world.n; q++) {
@@ -102,7 +112,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         return host;
     }
 
-    private List<Definedness> defined(Var process) {
+    private static List<Definedness> defined(RoundRelation round, Var process) {
         return round.defined().stream()
                 .filter(each -> each.process().orElseThrow() == process)
                 .toList();
@@ -114,24 +124,38 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         sent.add(out);
         ProcessHost<P> host = host(q, Coins.none());
         Throwable thrown = Compared.thrownBy(() -> host.send(out));
-        Map<Var, Value> variables = new HashMap<>();
-        variables.put(round.sender(), new Value.Process(q));
-        if (!comparison.defined("send of p" + q, thrown, sendDefined, before, variables)) {
+        boolean goesOn = true;
+        for (TransitionSystem form : forms) {
+            goesOn &= compareSent(round(form), q, thrown, before);
+        }
+        if (!goesOn) {
             // a send that threw may be half made
             out.clear();
             return true;
+        }
+        // what is altered holds no null, and that what is sent does not either is an obligation
+        return round(forms.get(0)).arrival().isPresent()
+                && IntStream.range(0, world.n).mapToObj(out::to).anyMatch(Content::holdsNull);
+    }
+
+    /** Tells whether the code went on with the numbers of the relation. */
+    private boolean compareSent(RoundRelation round, int q, Throwable thrown, Structure before) {
+        Outgoing<Object> out = sent.get(q);
+        Map<Var, Value> variables = new HashMap<>();
+        variables.put(round.sender(), new Value.Process(q));
+        if (!comparison.defined("send of p" + q, thrown, defined(round, round.sender()), before, variables)) {
+            return false;
         }
         for (int p : receivers(q)) {
             variables.put(round.process(), new Value.Process(p));
             boolean sends = JavaValues.truth(Evaluator.evaluate(round.sends(), before, variables));
             comparison.equal("whether p" + q + " sends to p" + p, out.to(p) != null, () -> sends);
             if (sends) {
-                comparison.equal("the message of p" + q + " to p" + p, out.to(p), () -> message(before, variables));
+                comparison.equal(
+                        "the message of p" + q + " to p" + p, out.to(p), () -> message(round, before, variables));
             }
         }
-        // what is altered holds no null, and that what is sent does not either is an obligation
-        return round.arrival().isPresent()
-                && IntStream.range(0, world.n).mapToObj(out::to).anyMatch(Content::holdsNull);
+        return true;
     }
 
     /** All processes; in large groups all for those that are watched only. */
@@ -140,7 +164,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         return all ? IntStream.range(0, world.n).toArray() : world.watched;
     }
 
-    private Object message(Structure before, Map<Var, Value> variables) {
+    private Object message(RoundRelation round, Structure before, Map<Var, Value> variables) {
         return world.images().read(round.message(), (term, extra) -> {
             if (extra.isEmpty()) {
                 return Evaluator.evaluate(term, before, variables);
@@ -152,14 +176,19 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     }
 
     private void update() {
-        Choices choices = new Choices(round.process(), round.coins(), world);
-        Structure before = choices.made(world.structure(), round.operators());
-        world.look(Root.Stage.ROUND, world.index, before);
-        Structure.Builder builder = Structure.of(world.n);
-        for (Layout.Update update : round.updates()) {
-            States.update(update, before, builder, world);
+        List<States.Step> steps = new ArrayList<>();
+        for (TransitionSystem form : forms) {
+            RoundRelation round = round(form);
+            Choices own = steps.isEmpty()
+                    ? new Choices(round.process(), round.coins(), world)
+                    : new Choices(round.process(), round.coins(), steps.get(0).choices());
+            Structure before = own.made(world.structure(), round.operators());
+            if (steps.isEmpty()) {
+                comparison.look(Root.Stage.ROUND, world.index, before);
+            }
+            steps.add(States.Step.of(form, own, before, round.updates(), world));
         }
-        Structure after = builder.build();
+        Choices choices = steps.get(0).choices();
         for (int p : world.watched) {
             ProcessHost<P> host = host(p, choices.coins());
             Incoming<Object> slots = new Incoming<>(world.n);
@@ -169,15 +198,21 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
                     slots.put(q.index(), message);
                 }
             }
-            Map<Var, Value> self = Map.of(round.process(), new Value.Process(p));
-            round.waiting().ifPresent(waiting -> {
-                Throwable asking = Compared.thrownBy(() -> host(p, Coins.none()).enough(slots.mailbox()));
-                comparison.defined("enough of p" + p, asking, waiting, before, self);
-            });
+            Throwable asking = round(forms.get(0)).waiting().isEmpty()
+                    ? null
+                    : Compared.thrownBy(() -> host(p, Coins.none()).enough(slots.mailbox()));
             Throwable thrown = Compared.thrownBy(() -> host.update(slots.mailbox()));
-            if (comparison.defined("update of p" + p, thrown, updateDefined, before, self)) {
-                States.compare(protocol, host.process(), p, after, world, comparison, "after the round");
-                choices.compareTosses(p, comparison);
+            for (States.Step step : steps) {
+                RoundRelation round = round(step.form());
+                Map<Var, Value> self = Map.of(round.process(), new Value.Process(p));
+                round.waiting()
+                        .ifPresent(
+                                waiting -> comparison.defined("enough of p" + p, asking, waiting, step.before(), self));
+                if (comparison.defined(
+                        "update of p" + p, thrown, defined(round, round.process()), step.before(), self)) {
+                    States.compare(protocol, host.process(), p, step, world, comparison, "after the round");
+                    step.choices().compareTosses(p, comparison);
+                }
             }
         }
     }

@@ -9,6 +9,7 @@ import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,8 +19,18 @@ import java.util.Map;
 final class States {
     private States() {}
 
+    /** What one form says of a step: the structure before it, with operators and coins, and the one after it. */
+    record Step(TransitionSystem form, Choices choices, Structure before, Structure after) {
+        static Step of(
+                TransitionSystem form, Choices choices, Structure before, List<Layout.Update> updates, World world) {
+            Structure.Builder after = Structure.of(world.n);
+            updates.forEach(update -> update(update, before, after, world));
+            return new Step(form, choices, before, after.build());
+        }
+    }
+
     /** Gives the function after the step its values, of the terms in the structure before. */
-    static void update(Layout.Update update, Structure before, Structure.Builder after, World world) {
+    private static void update(Layout.Update update, Structure before, Structure.Builder after, World world) {
         boolean set = update.arguments().size() > 1;
         int n = world.n;
         for (int p : world.watched) {
@@ -42,15 +53,15 @@ final class States {
 
     /** Compares every field of the process with the functions after the step. */
     static <P extends RoundProcess<?, ?>> void compare(
-            Protocol<P> protocol, P process, int p, Structure after, World world, Compared comparison, String when) {
+            Protocol<P> protocol, P process, int p, Step step, World world, Compared comparison, String when) {
         Object[] values = protocol.fields().values(process);
         for (int i = 0; i < values.length; i++) {
-            StateVariable variable = world.system.variables().get(i);
+            StateVariable variable = step.form().variables().get(i);
             comparison.equal(
                     "field " + variable.name() + " of p" + p + " " + when,
                     values[i],
                     () -> world.images()
-                            .read(variable.layout(), given(after), List.of(new Value.Process(p)), Tense.AFTER));
+                            .read(variable.layout(), given(step.after()), List.of(new Value.Process(p)), Tense.AFTER));
         }
     }
 

@@ -6,11 +6,16 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Translation validation: the code of an algorithm is run on many cases, and the terms that were read from it are
@@ -18,6 +23,9 @@ import java.util.SplittableRandom;
  *
  * <p>Cases are random, with values that matter to the code, or given as structures, so that the code goes where random
  * ones did not lead it.
+ *
+ * <p>A validator is of a whole system, or of one {@link Part} in both its forms. The code then runs once in a case, and
+ * both forms are compared with it.
  *
  * @param <P> the processes
  */
@@ -31,23 +39,44 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     /** In so many random cases it is taken down how conditions turn out: they differ little. */
     private static final int LOOKED_AT = 500;
 
+    /**
+     * The form that is proved says nothing of states that break the invariants about null. One case in so many is
+     * followed by such a state, for the form as read.
+     */
+    private static final int WITH_NULL = 4;
+
     /** How often a given case is run with a part of its states changed, and how large that part is. */
     private static final int VARIANTS = 8;
 
     private static final double CHANGED = 0.15;
 
+    /** Which code is compared. */
+    private enum Scope {
+        WHOLE,
+        ROUND,
+        STATEMENT
+    }
+
     private final Protocol<P> protocol;
     /** By the values of the parameters, which many cases share. */
     private final Map<Map<String, Integer>, Protocol<P>> instances = new HashMap<>();
 
-    private final World.Common common;
-    private final Moved moved;
+    private final Scope scope;
+    private final OptionalInt round;
+    /** As read first. */
+    private final List<Form> forms;
+
+    private final Aims aims;
+    private final Coverage coverage;
     private final long seed;
     private int random;
     private int given;
     private int impossible;
     private long outOfRange;
     private long comparisons;
+
+    /** A system with its claims as obligations say them. */
+    record Form(TransitionSystem system, Moved moved) {}
 
     /**
      * A comparison that has not begun.
@@ -57,15 +86,29 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      * @param seed the seed of the first random case
      */
     public Validator(Protocol<P> protocol, TransitionSystem system, Collection<?> constants, long seed) {
-        this(protocol, system, constants, seed, true);
+        this.protocol = protocol;
+        this.scope = Scope.WHOLE;
+        this.round = OptionalInt.empty();
+        this.forms = List.of(new Form(system, new Moved(system)));
+        this.aims = DeepStack.call(() -> Aims.of(Root.of(system), constants));
+        this.coverage = DeepStack.call(() -> Coverage.of(Root.of(system)));
+        this.seed = seed;
     }
 
-    private Validator(
-            Protocol<P> protocol, TransitionSystem system, Collection<?> constants, long seed, boolean isCovered) {
+    /**
+     * The same for one part. Call it and all that follows on a {@link DeepStack}.
+     *
+     * @param constants what the code of the part mentions
+     */
+    public Validator(Protocol<P> protocol, Part part, Collection<?> constants, long seed) {
         this.protocol = protocol;
-        this.common = DeepStack.call(() -> new World.Common(
-                system, Aims.of(system, constants), isCovered ? Coverage.of(system) : Coverage.none()));
-        this.moved = new Moved(system);
+        this.scope = part.round().isPresent() ? Scope.ROUND : Scope.STATEMENT;
+        this.round = part.round();
+        this.forms = List.of(
+                new Form(part.read(), new Moved(part.read())), new Form(part.proved(), new Moved(part.proved())));
+        List<Root> roots = part.roots();
+        this.aims = Aims.of(roots, constants).withSmallIntegers();
+        this.coverage = Coverage.of(roots);
         this.seed = seed;
     }
 
@@ -113,12 +156,6 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         return validator.result();
     }
 
-    /** A comparison of the same kind that takes down nothing of how conditions turn out: there are no ways. */
-    public static <P extends RoundProcess<?, ?>> Validator<P> uncovered(
-            Protocol<P> protocol, TransitionSystem system, Collection<?> constants, long seed) {
-        return new Validator<>(protocol, system, constants, seed, false);
-    }
-
     /**
      * Runs so many more random cases.
      *
@@ -126,20 +163,60 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      */
     public void runRandom(int cases) {
         DeepStack.call(() -> {
-            for (int i = 0; i < cases; i++) {
-                long number = seed + random++;
-                boolean large = random % LARGE == 0;
-                compare(
-                        "seed " + number,
-                        () -> new World(common, new SplittableRandom(number), large, random <= LOOKED_AT));
-            }
+            runRandom(List.of(this), cases, () -> false);
             return null;
         });
     }
 
     /**
+     * Runs random cases for new validators of statements of one system. Those that aim at the same values share their
+     * cases, which takes less time; each ends as if it had run alone.
+     *
+     * @param cancelled asked whether to stop soon
+     * @throws AssertionError if the two differ in a case, which is an error of the reader; the message has the case
+     */
+    public static <P extends RoundProcess<?, ?>> void runTogether(
+            List<Validator<P>> validators, int cases, BooleanSupplier cancelled) {
+        Map<Aims, List<Validator<P>>> alike = new LinkedHashMap<>();
+        validators.forEach(each ->
+                alike.computeIfAbsent(each.aims, any -> new ArrayList<>()).add(each));
+        alike.values().forEach(group -> group.get(0).runRandom(group, cases, cancelled));
+    }
+
+    private void runRandom(List<Validator<P>> group, int cases, BooleanSupplier cancelled) {
+        TransitionSystem read = forms.get(0).system();
+        TransitionSystem last = forms.get(forms.size() - 1).system();
+        boolean hasNull = forms.size() > 1
+                && !(last.presence().isEmpty() && last.variables().equals(read.variables()));
+        // the rounds divide the cases among them
+        int step = round.isPresent() ? read.rounds().size() : 1;
+        for (int i = 0; i < cases && !cancelled.getAsBoolean(); i++) {
+            long number = seed + (long) random * step + round.orElse(0);
+            group.forEach(each -> each.random++);
+            boolean large = random % LARGE == 0;
+            boolean isLookedAt = random <= LOOKED_AT / step;
+            compare(
+                    group,
+                    forms.size(),
+                    "seed " + number,
+                    () -> new World(common(last), new SplittableRandom(number), round, large, isLookedAt));
+            if (hasNull && random % WITH_NULL == 1) {
+                compare(
+                        group,
+                        1,
+                        "seed " + number + " with any null",
+                        () -> new World(common(read), new SplittableRandom(~number), round, false, true));
+            }
+        }
+    }
+
+    private World.Common common(TransitionSystem drawn) {
+        return new World.Common(drawn, forms.get(0).system().variables(), aims);
+    }
+
+    /**
      * Runs the case that the structure describes, and some in which a part of its states is random; what it leaves open
-     * is random in all of them.
+     * is random in all of them. Only the form as read is compared.
      *
      * @param round the place in the phase of the round that is stepped
      * @throws AssertionError if the two differ, which is an error of the reader; the message has the case
@@ -150,56 +227,78 @@ public final class Validator<P extends RoundProcess<?, ?>> {
                 long number = seed + given++;
                 double changed = i == 0 ? 0 : CHANGED;
                 compare(
+                        List.of(this),
+                        1,
                         "a case made for a branch, seed " + number,
-                        () -> new World(common, new SplittableRandom(number), structure, round, changed));
+                        () -> new World(
+                                common(forms.get(0).system()),
+                                new SplittableRandom(number),
+                                structure,
+                                round,
+                                changed));
             }
             return null;
         });
     }
 
+    /** All ways, in an order that depends on the terms alone. */
+    public List<Way> ways() {
+        return coverage.all();
+    }
+
     /** The ways that no case led to so far. */
     public List<Way> open() {
-        return common.coverage().open();
+        return coverage.open();
     }
 
     /** What was compared so far. */
     public Result result() {
         return new Result(
-                random,
-                given,
-                comparisons,
-                impossible,
-                outOfRange,
-                common.coverage().ways(),
-                open(),
-                common.coverage().passedOver());
+                random, given, comparisons, impossible, outOfRange, coverage.ways(), open(), coverage.passedOver());
     }
 
-    private void compare(String which, java.util.function.Supplier<World> making) {
+    /** Compares the first so many forms of each validator in one case. */
+    private void compare(List<Validator<P>> group, int count, String which, Supplier<World> making) {
         World world;
         try {
             world = making.get();
         } catch (JavaValues.Rejected | ArithmeticException e) {
-            impossible++;
+            group.forEach(each -> each.impossible++);
             return;
         }
-        Compared comparison = new Compared(protocol.name() + ", " + which, world);
+        String subject = protocol.name() + ", " + which;
+        List<ClaimCase<P>> claims = new ArrayList<>();
+        Compared common = new Compared(subject, world, coverage);
+        attempt(group, common, () -> compare(world, forms.subList(0, count), common, claims));
+        for (ClaimCase<P> state : claims) {
+            for (Validator<P> each : group) {
+                Compared own = new Compared(subject, world, each.coverage);
+                attempt(List.of(each), own, () -> state.compare(each.forms.subList(0, count), own));
+            }
+        }
+    }
+
+    private void attempt(List<Validator<P>> group, Compared comparison, Runnable comparing) {
         try {
-            compare(world, comparison);
+            comparing.run();
         } catch (JavaValues.Rejected e) {
             // an input that does not exist
-            impossible++;
+            group.forEach(each -> each.impossible++);
         } catch (ArithmeticException e) {
             // beyond even a long, where the terms have no value
-            outOfRange++;
+            group.forEach(each -> each.outOfRange++);
         } catch (IllegalArgumentException | ClassCastException e) {
             throw new AssertionError(comparison.context("the terms cannot be evaluated"), e);
         }
-        comparisons += comparison.made();
-        outOfRange += comparison.outOfRange();
+        for (Validator<P> each : group) {
+            each.comparisons += comparison.made();
+            each.outOfRange += comparison.outOfRange();
+        }
     }
 
-    private void compare(World world, Compared comparison) {
+    /** Compares what runs once in a case, and adds the states for the claims if these are to be compared. */
+    private void compare(World world, List<Form> compared, Compared comparison, List<ClaimCase<P>> claims) {
+        List<TransitionSystem> systems = compared.stream().map(Form::system).toList();
         Protocol<P> instance;
         try {
             instance = world.parameters.isEmpty()
@@ -207,13 +306,22 @@ public final class Validator<P extends RoundProcess<?, ?>> {
                     : instances.computeIfAbsent(
                             Map.copyOf(world.parameters), any -> protocol.withParameters(world.parameters));
         } catch (ProtocolException e) {
-            new InitialCase<>(protocol, common.system(), world, comparison).compareThrown(e.getCause());
+            new InitialCase<>(protocol, systems, world, comparison).compareThrown(e.getCause());
             return;
         }
         comparison.sameRounds(protocol, instance);
-        if (new InitialCase<>(instance, common.system(), world, comparison).compare()) {
-            new RoundCase<>(instance, common.system(), world, comparison).compare();
-            new ClaimCase<>(instance, common.system(), moved, world, comparison).compare();
+        // for a statement, init only tells whether the constants fit these parameters
+        boolean needsInit = scope != Scope.STATEMENT || !world.parameters.isEmpty();
+        if (needsInit && !new InitialCase<>(instance, systems, world, comparison).compare()) {
+            return;
+        }
+        if (scope == Scope.STATEMENT) {
+            world.alter();
+        } else {
+            new RoundCase<>(instance, systems, world, comparison).compare();
+        }
+        if (scope != Scope.ROUND) {
+            claims.add(new ClaimCase<>(instance, world));
         }
     }
 }

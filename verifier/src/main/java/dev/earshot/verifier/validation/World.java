@@ -25,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -49,7 +50,7 @@ final class World implements JavaValues.Filling {
     /** By moment, process and state variable. */
     final Map<Tense, Object[][]> states = new LinkedHashMap<>();
 
-    private final Coverage coverage;
+    private final List<StateVariable> written;
     private final Drawing drawing;
     private final Optional<Structure> given;
     private final double changed;
@@ -66,22 +67,28 @@ final class World implements JavaValues.Filling {
 
     private Structure structure;
 
-    /** What all cases of an algorithm have in common. */
-    record Common(TransitionSystem system, Aims aims, Coverage coverage) {}
+    /**
+     * What all cases of an algorithm have in common.
+     *
+     * @param system the form whose states are drawn
+     * @param written its variables as they were read, with every flag for null, so that a structure serves both forms
+     */
+    record Common(TransitionSystem system, List<StateVariable> written, Aims aims) {}
 
     /**
      * A random case.
      *
+     * @param round its place in the phase; empty for any
      * @param large whether the group is large
      * @param isLookedAt whether it is taken down how conditions turn out
      */
-    World(Common common, RandomGenerator random, boolean large, boolean isLookedAt) {
+    World(Common common, RandomGenerator random, OptionalInt round, boolean large, boolean isLookedAt) {
         this(
                 common,
                 random,
                 large,
                 Optional.empty(),
-                random.nextInt(common.system().rounds().size()),
+                round.orElseGet(() -> random.nextInt(common.system().rounds().size())),
                 0,
                 isLookedAt);
     }
@@ -106,7 +113,7 @@ final class World implements JavaValues.Filling {
         this.changed = changed;
         this.isLookedAt = isLookedAt;
         this.system = common.system();
-        this.coverage = common.coverage();
+        this.written = common.written();
         this.random = random;
         this.given = given;
         this.index = index;
@@ -284,11 +291,9 @@ final class World implements JavaValues.Filling {
         return Pid.of(coordinators.getOrDefault(number, otherCoordinator));
     }
 
-    /** Looks which conditions turn out how. */
-    void look(Root.Stage stage, int round, Structure structure) {
-        if (isLookedAt || n > Drawing.LARGEST_SMALL_N) {
-            coverage.look(stage, round, structure, this::affords);
-        }
+    /** Whether it is taken down how conditions turn out. */
+    boolean isLookedAt() {
+        return isLookedAt || n > Drawing.LARGEST_SMALL_N;
     }
 
     /** Whether it does not take too long to evaluate the term in a group of this size. */
@@ -461,6 +466,24 @@ final class World implements JavaValues.Filling {
         structure = null;
     }
 
+    /** Lets some messages count as altered, if any may be, in a case that sends none: claims only ask which are. */
+    void alter() {
+        system.rounds().get(index).arrival().ifPresent(arrival -> {
+            double share = random.nextInt(4) == 0 ? 0 : random.nextDouble();
+            Object message = sample(arrival.layout());
+            List<HeardOfSets.Altered> messages = new ArrayList<>();
+            for (int p = 0; p < n; p++) {
+                PidSet safe = known(Vocabulary.SAFELY_HEARD)
+                        ? givenSet(Vocabulary.SAFELY_HEARD, new Value.Process(p))
+                        : subset(1 - share);
+                for (Pid q : heardOf.of(Pid.of(p)).minus(safe)) {
+                    messages.add(new HeardOfSets.Altered(Pid.of(p), q, message));
+                }
+            }
+            hear(heardOf.altering(messages), arrived);
+        });
+    }
+
     /** What arrives in place of what was sent: what the case gives, or perhaps something random. */
     Object arriving(Layout layout, int receiver, int sender, Object sent) {
         if (layout.functions().stream().anyMatch(this::known)) {
@@ -525,7 +548,7 @@ final class World implements JavaValues.Filling {
     private void write(Tense moment, Object[][] state, Structure.Builder builder) {
         for (int p = 0; p < n; p++) {
             for (int i = 0; i < state[p].length; i++) {
-                JavaValues.write(system.variables().get(i).layout(), state[p][i], p, moment, this, builder);
+                JavaValues.write(written.get(i).layout(), state[p][i], p, moment, this, builder);
             }
         }
     }

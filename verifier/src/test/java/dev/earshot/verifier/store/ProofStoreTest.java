@@ -17,10 +17,12 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -117,10 +119,15 @@ class ProofStoreTest {
                 .toList();
     }
 
-    private List<Path> files() throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.sorted().toList();
-        }
+    /** Where the only obligation of the specification has its proof. */
+    private Path proof(Specification<Own> specification) {
+        Obligation obligation = Obligations.of(Reader.create()
+                        .read(Protocol.of(Own::new, specification))
+                        .orElseThrow())
+                .get(0);
+        return ProofStore.in(folder)
+                .place(obligation, ToyBudget.options(1).proving())
+                .orElseThrow();
     }
 
     @Test
@@ -156,27 +163,29 @@ class ProofStoreTest {
     @Test
     void a_damaged_file_counts_as_missing_and_is_replaced() throws IOException {
         verify(STAYS);
-        Path file = files().get(0);
+        Path file = proof(STAYS);
         String text = Files.readString(file);
 
         for (String damaged : List.of(
                 "",
                 text.substring(0, text.length() - 1),
-                text.replaceFirst("effort .*", "effort 1"),
-                text.replaceFirst("proof/2", "proof/3"),
+                text.replaceFirst("[0-9]+", "1"),
                 text + text,
                 "\u0000".repeat(200))) {
             Files.writeString(file, damaged);
             assertThat(cached(verify(STAYS))).as(damaged).containsExactly(false);
             assertThat(Files.readString(file)).isEqualTo(text);
         }
-        assertThat(files()).containsExactly(file);
+        for (String foreign : List.of("", "effort 1\n", "1\n", "1\n1\n", "1\n-1\n", "1\n0\n0\n")) {
+            KeptText.keep(file, foreign);
+            assertThat(cached(verify(STAYS))).as(foreign).containsExactly(false);
+        }
     }
 
     @Test
     void a_file_under_the_name_of_another_counts_as_missing() throws IOException {
         verify(STAYS);
-        Path file = files().get(0);
+        Path file = proof(STAYS);
         String name = file.getFileName().toString();
         Path other = folder.resolve((name.startsWith("0") ? "1" : "0") + name.substring(1));
         Files.copy(file, other);
@@ -186,11 +195,71 @@ class ProofStoreTest {
     }
 
     @Test
-    void what_is_not_proved_is_not_kept() throws IOException {
-        Report report = verify(spec -> spec.property("agreement", Consensus.agreement()));
+    void what_is_not_proved_is_not_kept() {
+        Specification<Own> wrong = spec -> spec.property("agreement", Consensus.agreement());
 
-        assertThat(report.exitCode()).isEqualTo(1);
-        assertThat(files()).isEmpty();
+        assertThat(verify(wrong).exitCode()).isEqualTo(1);
+        assertThat(proof(wrong)).doesNotExist();
+    }
+
+    @Test
+    void a_cancelled_verification_stores_nothing_and_proves_nothing() {
+        ProofStore store = ProofStore.inMemory();
+        Protocol<Own> protocol = Protocol.of(Own::new, STAYS);
+        Verifier cancelled = new Verifier(ToyBudget.options(1), Progress.none(), Reader.create(), store);
+        Verifier whole = new Verifier(ToyBudget.options(1), Progress.none(), Reader.create(), store);
+        cancelled.cancel();
+
+        cancelled.verify(protocol);
+        Report first = whole.verify(protocol);
+
+        assertThat(cached(first)).containsExactly(false);
+        assertThat(first.validation().taken()).isPositive();
+        assertThat(cached(whole.verify(protocol))).containsExactly(true);
+        assertThat(cancelled.verify(protocol).exitCode()).isEqualTo(2);
+    }
+
+    private static String key(int number) {
+        return "ab" + "%062x".formatted(number);
+    }
+
+    @Test
+    void the_oldest_results_make_room_and_other_files_stay() throws IOException {
+        ProofStore store = ProofStore.in(folder);
+        Path shard = Files.createDirectories(folder.resolve("ab"));
+        Path other = Files.writeString(shard.resolve("notes.txt"), "mine");
+        Files.setLastModifiedTime(other, FileTime.fromMillis(0));
+        for (int i = 0; i < ProofStore.MAX_SHARD_FILES; i++) {
+            KeptText.keep(shard.resolve(key(i)), "result");
+            Files.setLastModifiedTime(shard.resolve(key(i)), FileTime.fromMillis(1000L * (i + 1)));
+        }
+
+        assertThat(store.read(key(0))).hasValue("result");
+        store.write(key(999), "result");
+
+        assertThat(shard.resolve(key(1))).doesNotExist();
+        assertThat(List.of(shard.resolve(key(0)), shard.resolve(key(2)), shard.resolve(key(999)), other))
+                .allMatch(Files::exists);
+    }
+
+    @Test
+    void the_bytes_of_a_folder_and_of_memory_are_bounded() throws IOException {
+        ProofStore onDisk = ProofStore.in(folder);
+        ProofStore inMemory = new ProofStore(Optional.empty(), ProofStore.MAX_SHARD_BYTES, input -> false);
+        String large = "x".repeat(ProofStore.MAX_RESULT_BYTES);
+
+        for (int i = 0; i < 6; i++) {
+            onDisk.write(key(i), large);
+            inMemory.write(key(i), large);
+        }
+        onDisk.write(key(6), large + "x");
+
+        try (Stream<Path> files = Files.list(folder.resolve("ab"))) {
+            assertThat(files).hasSize(3).contains(folder.resolve("ab").resolve(key(5)));
+        }
+        assertThat(onDisk.read(key(6))).isEmpty();
+        assertThat(inMemory.read(key(2))).isEmpty();
+        assertThat(inMemory.read(key(3))).isPresent();
     }
 
     @Test
@@ -234,10 +303,12 @@ class ProofStoreTest {
     @Test
     void a_folder_that_cannot_be_used_costs_the_proof_and_nothing_else() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "no folder");
-        Verifier verifier = new Verifier(ToyBudget.options(1), Progress.none(), Reader.create(), ProofStore.in(file));
 
-        assertThat(cached(verifier.verify(Protocol.of(Own::new, STAYS)))).containsExactly(false);
-        assertThat(cached(verifier.verify(Protocol.of(Own::new, STAYS)))).containsExactly(false);
+        for (int i = 0; i < 2; i++) {
+            Verifier verifier =
+                    new Verifier(ToyBudget.options(1), Progress.none(), Reader.create(), ProofStore.in(file));
+            assertThat(cached(verifier.verify(Protocol.of(Own::new, STAYS)))).containsExactly(false);
+        }
         assertThat(file).hasContent("no folder");
     }
 

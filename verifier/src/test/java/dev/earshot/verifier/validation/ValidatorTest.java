@@ -7,6 +7,7 @@ import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyBenOr;
@@ -15,6 +16,7 @@ import dev.earshot.specs.toy.ToyOneThirdRule;
 import dev.earshot.specs.toy.ToyUniformVoting;
 import dev.earshot.verifier.Golden;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
@@ -209,19 +211,28 @@ class ValidatorTest {
     }
 
     @Test
-    void without_a_look_at_conditions_the_same_is_compared() {
-        TransitionSystem system = read(RULE);
-        Validator<?> covered = new Validator<>(RULE, system, List.of(), SEED);
-        Validator<?> uncovered = Validator.uncovered(RULE, system, List.of(), SEED);
+    void a_claim_that_shares_its_cases_ends_as_if_it_had_run_alone() {
+        sharesCases(RULE);
+    }
 
-        covered.runRandom(50);
-        uncovered.runRandom(50);
+    private static <P extends RoundProcess<?, ?>> void sharesCases(Protocol<P> rule) {
+        Reading reading = Reader.create().read(rule);
+        List<Part> claims = Part.of(reading.read().orElseThrow(), reading.orElseThrow()).stream()
+                .filter(part -> part.round().isEmpty())
+                .toList();
+        List<Validator<P>> together = claims.stream()
+                .map(part -> new Validator<>(rule, part, List.of(), SEED))
+                .toList();
 
-        assertThat(covered.result().ways()).isPositive();
-        assertThat(uncovered.result().ways()).isZero();
-        assertThat(uncovered.result().comparisons())
-                .isEqualTo(covered.result().comparisons())
-                .isPositive();
+        Validator.runTogether(together, 30, () -> false);
+
+        assertThat(claims).hasSizeGreaterThan(2);
+        for (int i = 0; i < claims.size(); i++) {
+            Validator<?> alone = new Validator<>(rule, claims.get(i), List.of(), SEED);
+            alone.runRandom(30);
+            assertThat(together.get(i).result()).isEqualTo(alone.result());
+            assertThat(alone.result().comparisons()).isPositive();
+        }
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.validation;
 
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
@@ -28,8 +28,10 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Checks that the system as read and the system as proved are equivalent in every small group, given the invariants
@@ -38,7 +40,8 @@ import java.util.Set;
  * <p>So whatever holds of the second form in such a group holds of the first, and small searches in effect apply to the
  * system as read.
  */
-final class Forms {
+@NullMarked
+public final class Forms {
     private static final int LARGEST_N = 3;
 
     private final TransitionSystem first;
@@ -73,7 +76,7 @@ final class Forms {
      * @return how many formulas differ in form
      * @throws AssertionError if they differ in what they say
      */
-    static int compare(Prover prover, TransitionSystem first, TransitionSystem last, List<String> open) {
+    public static int compare(Prover prover, TransitionSystem first, TransitionSystem last, List<String> open) {
         return DeepStack.call(() -> compared(prover, first, last, open));
     }
 
@@ -211,7 +214,8 @@ final class Forms {
         for (Layout.Update update : before) {
             Layout.Update other = proved.get(update.function());
             Term same = Terms.eq(update.value(), other == null ? Literal.TRUE : at(update, other));
-            out.add(Terms.forAll(update.arguments(), Terms.implies(meant.get(update.function()), same)));
+            out.add(Terms.forAll(
+                    update.arguments(), Terms.implies(Objects.requireNonNull(meant.get(update.function())), same)));
         }
     }
 
@@ -219,7 +223,13 @@ final class Forms {
     private static void meant(Layout layout, Term when, Map<Function, Layout.Update> read, Map<Function, Term> out) {
         if (layout instanceof Layout.Maybe maybe) {
             out.put(maybe.present(), when);
-            meant(maybe.content(), Terms.and(when, read.get(maybe.present()).value()), read, out);
+            meant(
+                    maybe.content(),
+                    Terms.and(
+                            when,
+                            Objects.requireNonNull(read.get(maybe.present())).value()),
+                    read,
+                    out);
         } else if (layout instanceof Layout.Product product) {
             product.components().forEach(component -> meant(component, when, read, out));
         } else if (layout instanceof Layout.Choice choice) {
@@ -227,7 +237,8 @@ final class Forms {
             for (Layout.Case each : choice.cases()) {
                 Term kind = Terms.constant(
                         (Sort.Enumeration) choice.kind().result(), each.type().getSimpleName());
-                Term chosen = Terms.eq(read.get(choice.kind()).value(), kind);
+                Term chosen =
+                        Terms.eq(Objects.requireNonNull(read.get(choice.kind())).value(), kind);
                 meant(each.layout(), Terms.and(when, chosen), read, out);
             }
         } else {

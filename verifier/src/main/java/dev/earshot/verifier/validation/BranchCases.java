@@ -1,4 +1,4 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.validation;
 
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.MailboxOperator;
@@ -10,22 +10,43 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
-import dev.earshot.verifier.validation.Validator;
-import dev.earshot.verifier.validation.Way;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Covers the branches that random validation cases missed. For each missed outcome of a condition, the solver builds a
  * case and the real code runs it.
  */
-final class BranchCases {
+@NullMarked
+public final class BranchCases {
     private static final int LARGEST = 3;
 
-    /** For each random case there was. */
-    private static final long EFFORT = 30_000;
+    /**
+     * What all cases of a validator reached.
+     *
+     * @param random how many were random
+     * @param aimed how many the solver made
+     * @param impossible how many could not be made
+     * @param ways how many ways the conditions can turn out
+     * @param taken how many of them some case took
+     * @param nowhere how many others no small state can take
+     * @param missed the rest, by their places in {@link Validator#ways}
+     * @param passedOver how many more conditions were not looked at
+     * @param outOfRange results that were not compared because an integer overflowed
+     */
+    public record Reached(
+            int random,
+            int aimed,
+            int impossible,
+            int ways,
+            int taken,
+            int nowhere,
+            List<Integer> missed,
+            int passedOver,
+            long outOfRange) {}
 
     private final Prover prover;
     private final TransitionSystem system;
@@ -37,12 +58,13 @@ final class BranchCases {
     /**
      * @param system as the code says it
      * @param validator of that system
+     * @param most the effort after which no further search begins
      */
-    BranchCases(Prover prover, TransitionSystem system, Validator<?> validator) {
+    public BranchCases(Prover prover, TransitionSystem system, Validator<?> validator, long most) {
         this.prover = prover;
         this.system = system;
         this.validator = validator;
-        this.most = EFFORT * validator.result().random();
+        this.most = most;
     }
 
     /**
@@ -51,30 +73,29 @@ final class BranchCases {
      * @return what was reached by all cases
      * @throws AssertionError if the code differs from the relation
      */
-    Report.Validation run() {
-        List<String> missed = new ArrayList<>();
+    public Reached run() {
+        List<Integer> missed = new ArrayList<>();
+        List<Way> ways = validator.ways();
         for (Way way : validator.open()) {
             if (isOpen(way) && !leadsTo(way)) {
-                missed.add(way.toString());
+                missed.add(ways.indexOf(way));
             }
         }
         Validator.Result result = validator.result();
-        if (result.passedOver() > 0) {
-            missed.add("those of " + result.passedOver()
-                    + " more conditions, each below many others, were not looked at since that would cost too much");
-        }
-        return new Report.Validation(
+        return new Reached(
                 result.random(),
                 result.given(),
+                result.impossible(),
                 result.ways(),
                 result.ways() - result.open().size(),
                 nowhere,
                 missed,
+                result.passedOver(),
                 result.outOfRange());
     }
 
     private boolean isOpen(Way way) {
-        return validator.open().stream().anyMatch(each -> each.condition() == way.condition());
+        return validator.open().stream().anyMatch(each -> each.condition().equals(way.condition()));
     }
 
     /** Whether the way was taken at last, or is found to lead nowhere in small groups. */

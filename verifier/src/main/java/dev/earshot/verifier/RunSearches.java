@@ -1,0 +1,313 @@
+package dev.earshot.verifier;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.counterexample.SampledRuns;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.session.SmallestGroups;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Searches runs from the initial states, in stages of rising cost, and collects those that break claims. For one thread
+ * at a time.
+ *
+ * @param <P> the processes
+ */
+@NullMarked
+final class RunSearches<P extends RoundProcess<?, ?>> {
+    /**
+     * The state budget of the first exploration, as a multiple of {@link Options#states}. These states are cheap because
+     * they need no clocks.
+     */
+    private static final long FIRST = 20;
+    /** The same multiple for finding a run, once something has failed. */
+    private static final long DEEP = 100;
+
+    private static final int LARGEST_EXPLORED = 5;
+    /** Among more processes than these, the solver finds a short run sooner than the explorer. */
+    private static final int EXPLORED_WELL = 2;
+    /** A run against a termination is looked for in the group of its counterexample, and in the next up to this. */
+    private static final int LARGEST_STALLING = 3;
+
+    private final Protocol<P> protocol;
+    private final TransitionSystem system;
+    private final Options options;
+    private final int least;
+    private final BooleanSupplier cancelled;
+    private final BiConsumer<String, Trace> told;
+    private final SmallRuns<P> runs;
+    private final Executions<P> executions;
+
+    /** By claim, a run that breaks it. */
+    private final Map<String, Trace> broken = new LinkedHashMap<>();
+
+    /** The claims that are proved without the invariants that fail; empty until one of those is known. */
+    private Optional<Set<String>> settled = Optional.empty();
+
+    private final List<String> notes = new ArrayList<>();
+
+    /**
+     * Searches that have not begun.
+     *
+     * @param cancelled asked whether to stop soon
+     * @param told is given each claim that is broken, with the run, as soon as it is found
+     */
+    RunSearches(
+            Protocol<P> protocol,
+            Instances<P> instances,
+            TransitionSystem system,
+            SmallestGroups groups,
+            Options options,
+            Prover searcher,
+            BooleanSupplier cancelled,
+            BiConsumer<String, Trace> told) {
+        this.protocol = protocol;
+        this.system = system;
+        this.options = options;
+        this.least = groups.least();
+        this.cancelled = cancelled;
+        this.told = told;
+        this.runs = new SmallRuns<>(
+                instances,
+                system.initial().input(),
+                options.phases() * system.rounds().size(),
+                cancelled);
+        this.executions = new Executions<>(searcher, options, groups, protocol, instances.loader(), system);
+    }
+
+    /** By claim, a run that breaks it. */
+    Map<String, Trace> broken() {
+        return Collections.unmodifiableMap(broken);
+    }
+
+    /** What was searched in vain, and which searches their budget ended. */
+    List<String> notes() {
+        return notes;
+    }
+
+    /** The names of the claims that a run may break, as far as is known. */
+    Set<String> open() {
+        return names(open(claim -> true));
+    }
+
+    private List<StatedClaim> open(Predicate<StatedClaim> which) {
+        return system.claims().stream()
+                .filter(claim -> claim.kind() != StatedClaim.Kind.REACHABLE && isOpen(claim.name()))
+                .filter(which)
+                .toList();
+    }
+
+    private boolean isOpen(String claim) {
+        return !broken.containsKey(claim) && !settled.orElse(Set.of()).contains(claim);
+    }
+
+    private static Set<String> names(List<StatedClaim> claims) {
+        return claims.stream().map(StatedClaim::name).collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Keeps the run, and tells it; the first one is a smallest. */
+    private void refute(String name, Trace trace) {
+        String claim = name.equals(Violation.DEFINEDNESS) ? Obligations.DEFINEDNESS : name;
+        if (broken.putIfAbsent(claim, trace) == null) {
+            told.accept(claim, trace);
+        }
+    }
+
+    /** The first stage, which every verification runs: the first phases among few processes. */
+    void explore(Set<String> claims) {
+        explore(claims, FIRST);
+    }
+
+    private void explore(Set<String> claims, long multiple) {
+        runs.breaking(claims, least, LARGEST_EXPLORED, multiple * options.states(), this::refute);
+    }
+
+    /**
+     * Random runs in larger groups, unless a claim is refuted already.
+     *
+     * @param needless asked whether to stop soon
+     */
+    void sample(SampledRuns.Stage stage, BooleanSupplier needless) {
+        if (!broken.isEmpty() || !affordsSampling() || needless.getAsBoolean()) {
+            return;
+        }
+        Set<String> claims = open();
+        system.terminations().forEach(chain -> claims.add(chain.name()));
+        claims.add(Obligations.DEFINEDNESS);
+        claims.removeIf(claim -> !isOpen(claim));
+        SampledRuns.Result result =
+                SampledRuns.search(protocol, claims, stage, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
+        result.runs().forEach(this::refute);
+        if (broken.isEmpty() && stage == SampledRuns.Stage.THOROUGH) {
+            notes.add(result.searched());
+        }
+    }
+
+    /**
+     * Looks for runs against the claims that small groups put in doubt, before any proof is tried.
+     *
+     * @param refuted by obligation, the fewest processes in a counterexample to it
+     * @param remainder given the claims that fail, finds those that are proved all the same
+     */
+    void beforeProofs(
+            List<Obligation> obligations,
+            Map<Obligation, Integer> refuted,
+            Function<Set<String>, Set<String>> remainder) {
+        Set<String> failing = claims(refuted.keySet(), each -> true);
+        List<StatedClaim> doubted = open(claim -> failing.contains(claim.name()));
+        smallest(refuted, each -> true)
+                .filter(n -> n > EXPLORED_WELL && broken.isEmpty())
+                .ifPresent(n -> executions.glance(doubted, n, covered(doubted), this::refute));
+        long states = FIRST * options.states();
+        for (GoodRounds chain : broken.isEmpty() ? system.terminations() : List.<GoodRounds>of()) {
+            smallest(refuted, each -> each.claim().equals(chain.name()))
+                    .flatMap(n -> runs.stalling(chain.name(), n, states)
+                            .or(() -> n < LARGEST_STALLING
+                                    ? runs.stalling(chain.name(), n + 1, states)
+                                    : Optional.empty()))
+                    .ifPresent(trace -> refute(chain.name(), trace));
+        }
+        if (obligations.stream()
+                .filter(Obligation::isFoundation)
+                .anyMatch(each -> failing.contains(each.claim()) || broken.containsKey(each.claim()))) {
+            doubtAll(failing, remainder);
+        } else {
+            // the invariants stand so far, and with them all other claims
+            explore(names(open(claim -> failing.contains(claim.name()))), DEEP);
+        }
+    }
+
+    private static Optional<Integer> smallest(Map<Obligation, Integer> refuted, Predicate<Obligation> which) {
+        return refuted.entrySet().stream()
+                .filter(entry -> which.test(entry.getKey()))
+                .map(Map.Entry::getValue)
+                .min(Integer::compare);
+    }
+
+    private static Set<String> claims(Set<Obligation> obligations, Predicate<Obligation> which) {
+        return obligations.stream().filter(which).map(Obligation::claim).collect(Collectors.toSet());
+    }
+
+    /** Once an invariant fails: which claims are true all the same, and which runs break the others. */
+    private void doubtAll(Set<String> failing, Function<Set<String>, Set<String>> remainder) {
+        if (settled.isEmpty()) {
+            Set<String> all = new HashSet<>(failing);
+            all.addAll(broken.keySet());
+            settled = Optional.of(remainder.apply(all));
+            explore(open(), DEEP);
+        }
+    }
+
+    /**
+     * The last stages, for the claims that the proofs have left open.
+     *
+     * @param failed the obligations that have a counterexample, or whose proof failed
+     * @param remainder given the claims that fail, finds those that are proved all the same
+     */
+    void afterProofs(Map<Obligation, ObligationReport> failed, Function<Set<String>, Set<String>> remainder) {
+        Set<String> failing = claims(failed.keySet(), Obligation::isFoundation);
+        if (!failing.isEmpty() && !lackOnlyProofs(failing, failed)) {
+            doubtAll(failing, remainder);
+        }
+        List<StatedClaim> open = open(claim -> Floor.of(claim, failed).isPresent());
+        open.stream()
+                .flatMapToInt(claim -> Floor.of(claim, failed).stream())
+                .min()
+                .ifPresent(smallest -> executions.breaking(open, smallest, covered(open), this::refute));
+        if (isOpen(Obligations.DEFINEDNESS)) {
+            Floor.ofDefinedness(failed)
+                    .ifPresent(smallest -> executions
+                            .findUndefined(smallest)
+                            .ifPresent(trace -> refute(Obligations.DEFINEDNESS, trace)));
+        }
+        // no run shows that a condition is impossible, or not enforced
+        if (!options.quick()
+                && failed.keySet().stream().anyMatch(each -> each.isFoundation() || each.restsOnInvariants())) {
+            sample(SampledRuns.Stage.THOROUGH, () -> false);
+        }
+    }
+
+    /**
+     * Whether these invariants lack only a proof. No small run then breaks what rests on them, so the other claims need
+     * no closer look.
+     */
+    private boolean lackOnlyProofs(Set<String> failing, Map<Obligation, ObligationReport> failed) {
+        Set<String> unproved = open();
+        unproved.retainAll(claims(failed.keySet(), each -> true));
+        if (settled.isPresent()
+                || !unproved.containsAll(failing)
+                || Floor.ofAll(failed).orElse(0) <= options.largestRun()) {
+            return false;
+        }
+        // the solver's integers were bounded, and those of runs are not
+        explore(unproved, DEEP);
+        return broken.isEmpty();
+    }
+
+    private Executions.Known covered(List<StatedClaim> claims) {
+        Set<String> names = names(claims);
+        return (n, rounds) -> runs.covers(names, n, rounds);
+    }
+
+    /**
+     * A run that satisfies a reachability claim. The smallest groups are explored first: a long run is a large formula.
+     *
+     * @param isThorough whether the costly stages follow the cheap ones
+     */
+    Optional<Trace> reaching(StatedClaim claim, boolean isThorough) {
+        Optional<Trace> found = runs.reaching(
+                        claim.name(), least, Math.min(least + 2, LARGEST_EXPLORED), options.states())
+                .or(() -> sampled(claim, SampledRuns.Stage.BRIEF));
+        return isThorough
+                ? found.or(() -> sampled(claim, SampledRuns.Stage.THOROUGH))
+                        .or(() -> executions.reaching(claim))
+                        .or(() -> runs.reaching(claim.name(), least, LARGEST_EXPLORED, DEEP * options.states()))
+                : found;
+    }
+
+    /** Sampling has a fixed cost, which is out of proportion to less than the usual budget. */
+    private boolean affordsSampling() {
+        return options.states() >= Options.usual().states();
+    }
+
+    private Optional<Trace> sampled(StatedClaim claim, SampledRuns.Stage stage) {
+        if (!affordsSampling()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(SampledRuns.search(protocol, Set.of(claim.name()), stage, cancelled)
+                .runs()
+                .get(claim.name()));
+    }
+
+    /** A run to a state from which the good rounds start. */
+    Optional<Trace> starting(GoodRounds chain) {
+        return executions.findStart(chain);
+    }
+
+    /** A run that satisfies the enforced condition and violates the assumption. */
+    Optional<Trace> unenforced(StatedClaim assumption) {
+        return executions.findUnenforced(assumption);
+    }
+}

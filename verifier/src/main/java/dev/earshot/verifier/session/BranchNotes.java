@@ -1,0 +1,55 @@
+package dev.earshot.verifier.session;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.transition.RoundRelation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The notes on which branches of the code can be taken: a task for each round.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class BranchNotes {
+    private final List<RoundRelation> rounds;
+    private final Branches branches;
+    private final List<Future<Branches.Obstacles>> found = new ArrayList<>();
+
+    /** Queues the tasks. */
+    public BranchNotes(Session session, Settings settings, Results results, Scheduler scheduler) {
+        this.rounds = session.system().rounds();
+        this.branches = session.branches(settings.nMax());
+        for (RoundRelation round : rounds) {
+            found.add(scheduler.later(
+                    "branches of " + round.name(),
+                    () -> results.of(Branches.Obstacles.class, () -> List.of(branches.inputs(round), settings))
+                            .orElse(() -> branches.obstacles(round))));
+        }
+    }
+
+    /** How many branches can be taken, and a line for each that cannot, or of which it is not known. */
+    public List<String> await() {
+        List<String> lines = new ArrayList<>();
+        boolean isExact = true;
+        int written = 0;
+        for (RoundRelation round : rounds) {
+            Branches.Obstacles obstacles = Workers.result(found.get(round.index()));
+            lines.addAll(branches.lines(round, obstacles));
+            isExact &= obstacles.all().stream().allMatch(Branches.Obstacle::isProved);
+            written += round.branches().size();
+        }
+        if (written > 0) {
+            lines.add(
+                    0,
+                    (isExact ? "" : "at least ") + (written - lines.size()) + " of " + written
+                            + " branches of send and update can be taken from a state that satisfies the invariants");
+        }
+        return lines;
+    }
+}
