@@ -2,11 +2,13 @@ package dev.earshot.verifier.inference;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.inference.search.Search;
 import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
@@ -14,7 +16,6 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,7 +43,7 @@ public final class Inference {
 
         /** Whether the search ended because its budget of counterexamples was used up. */
         public boolean isExhausted() {
-            return counterexamples == Strengthening.COUNTEREXAMPLES;
+            return counterexamples == Search.COUNTEREXAMPLES;
         }
     }
 
@@ -91,24 +92,15 @@ public final class Inference {
             return new Result(List.of(), 0, 0, 0, verifier.verify(protocol));
         }
         Session session = new Session(system, prover);
-        List<Integer> groups = session.groups().allowed();
-        Examples examples = new Examples(protocol, system, groups);
-        if (examples.isRefuted()) {
-            return new Result(List.of(), 0, examples.size(), 0, verifier.verify(protocol));
-        }
-        List<Candidate> candidates = Templates.of(protocol, system);
-        Set<String> taken = new HashSet<>(system.stated());
-        taken.addAll(ignored);
         try (Workers workers = new Workers(options.threads(), progress::at)) {
-            Strengthening search = new Strengthening(
-                    session, new InductionCheck(system, prover, groups), examples, candidates, workers, progress);
-            List<String> statements = Statements.of(protocol, taken, search.run());
+            Search.Found found = Search.run(
+                    protocol, Instances.of(protocol)::among, session, prover, ignored, workers, progress::at);
             return new Result(
-                    statements,
-                    candidates.size(),
-                    examples.size(),
-                    search.counterexamples(),
-                    verified(protocol, kept, statements));
+                    found.statements(),
+                    found.candidates(),
+                    found.states(),
+                    found.counterexamples(),
+                    verified(protocol, kept, found.statements()));
         }
     }
 

@@ -1,6 +1,5 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
-import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
@@ -27,14 +26,12 @@ import java.util.Optional;
  * Saha, P. Garg, P. Madhusudan, "Sorcar: property-driven algorithms for learning conjunctive invariants", SAS 2019.
  */
 final class Strengthening {
-    /** The budget of a search. */
-    static final int COUNTEREXAMPLES = 2_000;
     /** How often it begins again because what small groups accept is not proved for all. */
     private static final int ATTEMPTS = 5;
 
     private final Session session;
-    private final Workers workers;
-    private final Progress progress;
+    private final Workers.Told progress;
+    private final Budget budget;
     private final InductionCheck induction;
     private final Examples examples;
     private final List<Candidate> candidates;
@@ -52,44 +49,61 @@ final class Strengthening {
             InductionCheck induction,
             Examples examples,
             List<Candidate> candidates,
-            Workers workers,
-            Progress progress) {
+            Workers.Told progress,
+            Budget budget) {
         this.session = session;
         this.induction = induction;
         this.examples = examples;
         this.candidates = candidates;
-        this.workers = workers;
+        this.budget = budget;
         this.progress = progress;
     }
 
     /** Candidates that carry as many claims as any can; none if the budget is used up. */
-    List<Candidate> run() {
-        for (int attempt = 1; strengthen(); attempt++) {
+    List<Candidate> run(Workers workers) {
+        for (int attempt = 1; strengthen(true); attempt++) {
             prune();
-            if (attempt == ATTEMPTS || !learnFromProofs()) {
+            if (attempt == ATTEMPTS || !learnFromProofs(workers)) {
                 return List.copyOf(chosen);
             }
         }
         return List.of();
     }
 
+    /** Candidates with which small groups have no counterexample to any claim; none if there are no such candidates. */
+    List<Candidate> forAllClaims() {
+        if (!strengthen(false)) {
+            return List.of();
+        }
+        prune();
+        return List.copyOf(chosen);
+    }
+
     int counterexamples() {
         return counterexamples;
     }
 
-    private boolean strengthen() {
-        while (counterexamples < COUNTEREXAMPLES && !session.isCancelled()) {
+    /** @param mayAbandon whether it goes on without an obligation that no candidate helps */
+    private boolean strengthen(boolean mayAbandon) {
+        while (counterexamples < Search.COUNTEREXAMPLES && !session.isCancelled()) {
             chosen.removeIf(each -> each.rounds.isEmpty());
             Optional<InductionCheck.Failure> failure = induction.failure(chosen);
             if (failure.isEmpty()) {
                 return true;
             }
-            progress.at(++counterexamples, COUNTEREXAMPLES, "counterexamples to induction");
-            excluding(failure.get()).ifPresentOrElse(chosen::add, () -> {
-                induction.weaken(failure.get(), chosen);
-                unavoidable.add(failure.get());
-                induction.broken(failure.get()).forEach(induction::abandon);
-            });
+            progress.at(++counterexamples, Search.COUNTEREXAMPLES, "counterexamples to induction");
+            Optional<Candidate> excluding = excluding(failure.get());
+            if (excluding.isPresent()) {
+                chosen.add(excluding.get());
+                continue;
+            }
+            induction.weaken(failure.get(), chosen);
+            unavoidable.add(failure.get());
+            List<Obligation> broken = induction.broken(failure.get());
+            if (!mayAbandon && !broken.isEmpty()) {
+                return false;
+            }
+            broken.forEach(induction::abandon);
         }
         return false;
     }
@@ -98,9 +112,14 @@ final class Strengthening {
         int round = failure.situation().round();
         return candidates.stream()
                 .filter(each -> round != InductionCheck.START && each.rounds.get(round))
-                .filter(each -> !Evaluator.holds(each.term(), failure.structure()) && examples.allow(each, round))
+                .filter(each -> isFalse(each, failure) && examples.allow(each, round))
                 .filter(each -> survives(each, round))
                 .findFirst();
+    }
+
+    private boolean isFalse(Candidate candidate, InductionCheck.Failure failure) {
+        budget.spend(Budget.EVALUATION);
+        return !Evaluator.holds(candidate.term(), failure.structure());
     }
 
     private boolean survives(Candidate candidate, int round) {
@@ -149,7 +168,7 @@ final class Strengthening {
     /**
      * Tries proofs for every n; true if that shows a larger group to search, or a candidate that is beyond the prover.
      */
-    private boolean learnFromProofs() {
+    private boolean learnFromProofs(Workers workers) {
         Map<String, Candidate> named = new HashMap<>();
         chosen.forEach(each -> named.put(each.formula.java(), each));
         List<Obligation> obligations =

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Function;

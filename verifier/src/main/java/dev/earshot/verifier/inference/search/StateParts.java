@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.lockstep.Protocol;
@@ -21,7 +21,7 @@ import java.util.Set;
  * The state of one process, taken apart: what is true or false of it, and what can be compared. Sealed types and sets
  * are left out.
  */
-final class StateParts {
+public final class StateParts {
     final List<Formula> flags = new ArrayList<>();
     final List<Quantity> quantities = new ArrayList<>();
 
@@ -53,11 +53,11 @@ final class StateParts {
         int modifiers = field.getModifiers();
         return owner == from
                 || Modifier.isPublic(modifiers)
-                || !Modifier.isPrivate(modifiers) && owner.getPackageName().equals(from.getPackageName());
+                || (!Modifier.isPrivate(modifiers) && owner.getPackageName().equals(from.getPackageName()));
     }
 
     /** What code in the package of the algorithm calls a class. */
-    static String name(Class<?> named, Class<?> from) {
+    public static String name(Class<?> named, Class<?> from) {
         String name = Objects.requireNonNullElse(named.getCanonicalName(), named.getName());
         String home = from.getPackageName();
         return !home.isEmpty() && named.getPackageName().equals(home) ? name.substring(home.length() + 1) : name;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.Global;
 import dev.earshot.specs.HeardOfSets;
@@ -9,7 +9,6 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sampler;
-import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
@@ -30,16 +29,22 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** States of executed runs: every invariant holds of them. */
 final class Examples {
-    private static final int RUNS = 150;
+    /** Runs in each group, for a whole search. */
+    static final int MANY = 150;
+    /** The same for a short one. */
+    static final int FEW = 40;
+
     private static final int VALUES = 3;
     /** Groups of more processes are sampled only where the constraints exclude the smaller ones. */
     private static final int LARGEST = 5;
 
     private final TransitionSystem system;
+    private final Budget budget;
     /** By the place of the round that starts there. */
     private final List<List<Structure>> states = new ArrayList<>();
 
@@ -48,16 +53,23 @@ final class Examples {
     private boolean isRefuted;
 
     /** @param groups the smallest that the constraints allow */
-    <P extends RoundProcess<?, ?>> Examples(Protocol<P> protocol, TransitionSystem system, List<Integer> groups) {
+    <P extends RoundProcess<?, ?>> Examples(
+            Protocol<P> protocol,
+            IntFunction<List<Protocol<P>>> among,
+            TransitionSystem system,
+            List<Integer> groups,
+            int runs,
+            Budget budget) {
         this.system = system;
+        this.budget = budget;
         new Landmarks(protocol, system)
                 .coordinators.forEach(each -> coordinators.add(((Apply) each.term()).argument(0)));
         system.rounds().forEach(round -> states.add(new ArrayList<>()));
         Set<Integer> sizes = new TreeSet<>(groups);
         sizes.add(LARGEST);
         for (int n : sizes) {
-            List<Protocol<P>> instances = Instances.of(protocol).among(n);
-            instances.forEach(instance -> sample(instance, n, 1 + RUNS / instances.size()));
+            List<Protocol<P>> instances = among.apply(n);
+            instances.forEach(instance -> sample(instance, n, 1 + runs / instances.size()));
         }
         states.forEach(each -> Collections.shuffle(each, new Random(0)));
     }
@@ -108,6 +120,7 @@ final class Examples {
     private boolean allow(Term formula, int round) {
         List<Structure> all = states.get(round);
         for (int i = 0; i < all.size(); i++) {
+            budget.spend(Budget.EVALUATION);
             if (!Evaluator.holds(formula, all.get(i))) {
                 all.add(0, all.remove(i));
                 return false;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;

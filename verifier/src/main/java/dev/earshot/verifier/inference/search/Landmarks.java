@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Apply;
@@ -91,13 +91,13 @@ final class Landmarks {
     }
 
     private static Term with(Term side, Term count) {
-        return side != COUNT && side instanceof Apply apply
+        return !side.equals(COUNT) && side instanceof Apply apply
                 ? Terms.rebuild(
                         apply.symbol(),
                         apply.arguments().stream()
                                 .map(part -> with(part, count))
                                 .toList())
-                : side == COUNT ? count : side;
+                : side.equals(COUNT) ? count : side;
     }
 
     private void bound(Term term) {

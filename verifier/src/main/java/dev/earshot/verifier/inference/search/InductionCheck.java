@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,6 +53,7 @@ final class InductionCheck {
 
     private final TransitionSystem system;
     private final Prover prover;
+    private final Budget budget;
     private final List<Labelled> background = new ArrayList<>();
     /** The start, and then each round. */
     private final List<Situation> steps = new ArrayList<>();
@@ -68,8 +70,9 @@ final class InductionCheck {
     private record Shown(Situation situation, int n, Term goal) {}
 
     /** @param groups the smallest that the constraints allow */
-    InductionCheck(TransitionSystem system, Prover prover, List<Integer> groups) {
+    InductionCheck(TransitionSystem system, Prover prover, List<Integer> groups, Budget budget) {
         this.system = system;
+        this.budget = budget;
         this.prover = prover;
         groups.stream().limit(FIRST_GROUPS).forEach(sizes::add);
         Premises premises = new Premises(system);
@@ -77,7 +80,7 @@ final class InductionCheck {
         background.addAll(premises.given());
         steps.add(situation(START, premises.constants()));
         system.rounds().forEach(round -> steps.add(situation(round.index(), premises.stepping(round.index()))));
-        for (Obligation obligation : Obligations.of(system)) {
+        for (Obligation obligation : Obligations.of(system.unguided())) {
             if (obligation.kind() != Obligation.Kind.INITIAL
                     && !obligation.alternatives().isEmpty()) {
                 goals.put(obligation, new ArrayDeque<>(obligation.alternatives()));
@@ -96,7 +99,16 @@ final class InductionCheck {
     private Situation situation(Obligation obligation) {
         return obligation.kind() == Obligation.Kind.KEPT
                 ? steps.get(obligation.round() + 1)
-                : situation(obligation.round(), goals.get(obligation).element().hypotheses());
+                : situation(obligation.round(), ways(obligation).element().hypotheses());
+    }
+
+    private Deque<Sequent> ways(Obligation pursued) {
+        return Objects.requireNonNull(goals.get(pursued));
+    }
+
+    /** Stops pursuing these obligations. */
+    void ignore(Predicate<Obligation> which) {
+        goals.keySet().removeIf(which);
     }
 
     /** Searches groups of this size too from now on; false if it did before. */
@@ -150,7 +162,9 @@ final class InductionCheck {
         List<Labelled> hypotheses = new ArrayList<>(situation.premises());
         assumed.forEach(term -> hypotheses.add(new Labelled("candidate " + hypotheses.size(), term)));
         Sequent sequent = new Sequent("inference", hypotheses, new Labelled("all that is open", Terms.and(open)));
-        if (prover.refute(sequent, n) instanceof SearchResult.Found model) {
+        SearchResult result = prover.refute(sequent, n);
+        budget.spend(Budget.QUESTION + result.effort());
+        if (result instanceof SearchResult.Found model) {
             return Optional.of(new Failure(situation, total(model.structure())));
         }
         open.forEach(goal -> shown.computeIfAbsent(new Shown(situation, n, goal), any -> new ArrayList<>())
@@ -214,14 +228,13 @@ final class InductionCheck {
     List<Obligation> broken(Failure failure) {
         return goals.keySet().stream()
                 .filter(each -> situation(each).equals(failure.situation()))
-                .filter(each ->
-                        !Evaluator.holds(goals.get(each).element().goal().formula(), failure.structure()))
+                .filter(each -> !Evaluator.holds(ways(each).element().goal().formula(), failure.structure()))
                 .toList();
     }
 
     /** Gives up the way in which the obligation was pursued. */
     void abandon(Obligation obligation) {
-        goals.get(obligation).remove();
+        ways(obligation).remove();
         goals.values().removeIf(Deque::isEmpty);
     }
 }

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -26,7 +26,7 @@ sealed interface Formula {
     record Atom(Term term, String java, String opposite, int size) implements Formula {
         @Override
         public Formula not() {
-            return new Atom(Terms.not(term), opposite, java, size);
+            return new Atom(Terms.not(term), /* java= */ opposite, /* opposite= */ java, size);
         }
     }
 

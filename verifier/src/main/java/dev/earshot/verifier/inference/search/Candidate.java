@@ -1,4 +1,4 @@
-package dev.earshot.verifier.inference;
+package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.CodePlace;
