@@ -9,9 +9,9 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
@@ -83,11 +83,7 @@ final class Selection {
     }
 
     private boolean isProved(Sequent sequent) {
-        return tried.computeIfAbsent(sequent, it -> {
-            List<Labelled> counterexample = new ArrayList<>(it.hypotheses());
-            counterexample.add(new Labelled("not the goal", Terms.not(it.goal().formula())));
-            return prover.contradictory(it.name(), counterexample);
-        });
+        return tried.computeIfAbsent(sequent, it -> prover.glance(it) instanceof Outcome.Proved);
     }
 
     /** Few guesses that are inductive together, and close those obligations that any can; in the given order. */

@@ -66,7 +66,7 @@ class IntegersTest {
     private static boolean isProved(StateClaim<Numbers> property) {
         Prover prover = new Prover(Settings.USUAL);
         return obligations(property).stream()
-                .allMatch(each -> prover.proveForAll(each.alternatives().get(0)) instanceof Outcome.Proved);
+                .allMatch(each -> prover.glance(each.alternatives().get(0)) instanceof Outcome.Proved);
     }
 
     @Test

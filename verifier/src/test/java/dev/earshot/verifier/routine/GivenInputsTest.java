@@ -46,7 +46,7 @@ class GivenInputsTest {
                 GivenInputs.assumed(protocol, Reader.create().read(protocol).orElseThrow()));
         assertThat(obligations).hasSize(1);
         return new Prover(Settings.USUAL)
-                        .proveForAll(obligations.get(0).alternatives().get(0))
+                        .glance(obligations.get(0).alternatives().get(0))
                 instanceof Outcome.Proved;
     }
 
