@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -39,6 +40,11 @@ final class Executions<P extends RoundProcess<?, ?>> {
     /** A first search for runs gets this fraction of the budget. */
     private static final int GLANCE = 20;
 
+    /** After the first run, the other claims get this fraction of the budget. */
+    private static final int AFTER_FIRST = 4;
+    /** Building a formula is counted as so many units for each round and pair of processes; the solver counts none. */
+    private static final int GROUNDING = 2_000;
+
     private final Prover prover;
     private final Options options;
     private final SmallestGroups groups;
@@ -46,6 +52,7 @@ final class Executions<P extends RoundProcess<?, ?>> {
     private final Counterexamples.Loader<P> loader;
     private final TransitionSystem system;
     private final Runs runs;
+    private final List<String> cuts = new CopyOnWriteArrayList<>();
 
     Executions(
             Prover prover,
@@ -63,9 +70,20 @@ final class Executions<P extends RoundProcess<?, ?>> {
         this.runs = new Runs(system);
     }
 
+    /** For each search that its budget has ended, a sentence that says where. */
+    List<String> cuts() {
+        return List.copyOf(cuts);
+    }
+
+    private void cut(String what, int n, int rounds) {
+        cuts.add("the solver's search for a run " + what + " reached its budget at n=" + n + " and " + rounds
+                + (rounds == 1 ? " round" : " rounds"));
+    }
+
     /** A smallest run that reaches what is claimed to be reachable. */
     Optional<Trace> reaching(StatedClaim claim) {
-        return new Hunt(rounds -> runs.breaking(claim, rounds), schedule -> executed(claim, schedule)).from(1);
+        return new Hunt(rounds -> runs.breaking(claim, rounds), schedule -> executed(claim, schedule))
+                .from(1, "that reaches \"" + claim.name() + '"');
     }
 
     /** Whether all runs of this many processes and rounds are known, and break none of the claims. */
@@ -82,12 +100,12 @@ final class Executions<P extends RoundProcess<?, ?>> {
      * @param told is given the name of each claim that is broken, with the run, as soon as it is found
      */
     void breaking(List<StatedClaim> claims, int smallest, Known known, BiConsumer<String, Trace> told) {
-        breaking(claims, smallest, largest(), options.runningTogether(), known, told);
+        breaking(claims, smallest, largest(), options.runningTogether(), known, told, true);
     }
 
     /** The same in one group, and with a small budget: it finds short runs. */
     void glance(List<StatedClaim> claims, int n, Known known, BiConsumer<String, Trace> told) {
-        breaking(claims, n, n, options.runningTogether() / GLANCE, known, told);
+        breaking(claims, n, n, options.runningTogether() / GLANCE, known, told, false);
     }
 
     private void breaking(
@@ -96,7 +114,8 @@ final class Executions<P extends RoundProcess<?, ?>> {
             int last,
             long budget,
             Known known,
-            BiConsumer<String, Trace> told) {
+            BiConsumer<String, Trace> told,
+            boolean isLast) {
         Set<String> broken = new HashSet<>();
         BiConsumer<String, Trace> found = (claim, trace) -> {
             broken.add(claim);
@@ -104,7 +123,14 @@ final class Executions<P extends RoundProcess<?, ?>> {
         };
         long effort = 0;
         for (int n = Math.max(smallest, groups.least()); n <= Math.min(last, largest()); n++) {
-            for (int rounds = 0; rounds <= longest() && effort <= budget; rounds++) {
+            for (int rounds = 0; rounds <= longest() && broken.size() < claims.size(); rounds++) {
+                // once a claim is broken, the report has its cause
+                if (effort > (broken.isEmpty() ? budget : budget / AFTER_FIRST)) {
+                    if (isLast && broken.isEmpty()) {
+                        cut("that breaks a claim", n, rounds);
+                    }
+                    return;
+                }
                 for (boolean steps : known.covers(n, rounds) ? new boolean[0] : new boolean[] {false, true}) {
                     List<StatedClaim> open = claims.stream()
                             .filter(claim -> (claim.kind() == StatedClaim.Kind.STEP) == steps)
@@ -116,6 +142,10 @@ final class Executions<P extends RoundProcess<?, ?>> {
         }
     }
 
+    private static long effort(SearchResult search, int n, int rounds) {
+        return search.effort() + (long) GROUNDING * n * n * rounds;
+    }
+
     /** Searches a run of this size that breaks any of the claims, and if there is one, one for each of them. */
     private long search(List<StatedClaim> claims, int n, int rounds, BiConsumer<String, Trace> told) {
         Optional<Sequent> any = runs.breaking(claims, rounds);
@@ -123,7 +153,7 @@ final class Executions<P extends RoundProcess<?, ?>> {
             return 0;
         }
         SearchResult search = prover.refute(any.get(), n);
-        long effort = search.effort();
+        long effort = effort(search, n, rounds);
         if (search instanceof SearchResult.Found found && claims.size() == 1) {
             StatedClaim claim = claims.get(0);
             executed(found, rounds, schedule -> executed(claim, schedule))
@@ -143,13 +173,15 @@ final class Executions<P extends RoundProcess<?, ?>> {
      */
     Optional<Trace> findUndefined(int smallest) {
         return new Hunt(runs::undefined, this::dying)
-                .from(smallest)
-                .or(() -> new Hunt(runs::undefinedBeforeHearing, 1, this::dying).from(smallest));
+                .from(smallest, "that throws")
+                .or(() -> new Hunt(runs::undefinedBeforeHearing, 1, this::dying)
+                        .from(smallest, "that throws before it hears"));
     }
 
     /** A smallest run after which the state is one from which the good rounds start. */
     Optional<Trace> findStart(GoodRounds chain) {
-        return new Hunt(rounds -> runs.starting(chain, rounds), schedule -> starting(chain, schedule)).from(1);
+        return new Hunt(rounds -> runs.starting(chain, rounds), schedule -> starting(chain, schedule))
+                .from(1, "to the start of \"" + chain.name() + '"');
     }
 
     /** A smallest run that satisfies the enforced condition and violates the assumption. */
@@ -159,7 +191,7 @@ final class Executions<P extends RoundProcess<?, ?>> {
                         1,
                         schedule ->
                                 Unenforced.executed(loader.load(schedule.parameters()), schedule, assumption.name()))
-                .from(1);
+                .from(1, "that breaks \"" + assumption.name() + '"');
     }
 
     private Optional<Trace> starting(GoodRounds chain, Schedule schedule) {
@@ -224,9 +256,13 @@ final class Executions<P extends RoundProcess<?, ?>> {
             this.execution = execution;
         }
 
-        Optional<Trace> from(int smallest) {
+        Optional<Trace> from(int smallest, String what) {
             for (int n = Math.max(smallest, groups.least()); n <= largest(); n++) {
-                for (int rounds = 0; rounds <= longest() && effort <= options.runningInAll(); rounds++) {
+                for (int rounds = 0; rounds <= longest(); rounds++) {
+                    if (effort > options.runningInAll()) {
+                        cut(what, n, rounds);
+                        return Optional.empty();
+                    }
                     Optional<Trace> found = among(n, rounds);
                     if (found.isPresent()) {
                         return found;
@@ -242,7 +278,7 @@ final class Executions<P extends RoundProcess<?, ?>> {
                 return Optional.empty();
             }
             SearchResult search = prover.refute(sequent.get(), n);
-            effort += search.effort();
+            effort += effort(search, n, rounds);
             return search instanceof SearchResult.Found found
                     ? executed(found, rounds + further, execution)
                     : Optional.empty();

@@ -20,6 +20,9 @@ public record Instances<P extends RoundProcess<?, ?>>(Counterexamples.Loader<P> 
     /** Parameters are tried up to this many more than there are processes. */
     private static final int BEYOND = 1;
 
+    /** Of many parameters fewer values are tried, so that they have at most this many combinations. */
+    private static final int MOST_TRIED = 4096;
+
     /** Copies the list. */
     public Instances {
         parameters = List.copyOf(parameters);
@@ -35,10 +38,14 @@ public record Instances<P extends RoundProcess<?, ?>>(Counterexamples.Loader<P> 
     /** All instances that its constraints allow among n processes, the smallest values first. */
     public List<Protocol<P>> among(int n) {
         List<Map<String, Integer>> candidates = List.of(Map.of());
+        int largest = n + BEYOND;
+        while (largest > 1 && Math.pow(largest + 1, parameters.size()) > MOST_TRIED) {
+            largest--;
+        }
         for (String parameter : parameters) {
             List<Map<String, Integer>> longer = new ArrayList<>();
             for (Map<String, Integer> candidate : candidates) {
-                for (int value = 0; value <= n + BEYOND; value++) {
+                for (int value = 0; value <= largest && longer.size() < MOST_TRIED; value++) {
                     Map<String, Integer> more = new LinkedHashMap<>(candidate);
                     more.put(parameter, value);
                     longer.add(more);

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
@@ -45,6 +46,11 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     /** The budget of successors per budgeted state; anything with more is too costly for a first check. */
     private static final int STEPS = 20;
 
+    /** The values of the parameters share this many times the budget of one group. */
+    private static final int INSTANCES = 3;
+    /** Once a claim is broken, a group gets no more states than this. */
+    private static final long AFTER_FIRST = 10_000;
+
     private final Instances<P> instances;
     private final Optional<Layout> input;
     private final int rounds;
@@ -52,6 +58,12 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
 
     /** By claim and number of processes, the number of rounds up to which all runs are known. */
     private final Map<Searched, Integer> known = new HashMap<>();
+
+    /** By number of processes, how many rounds the last search covered, if its budget ended it. */
+    private final Map<Integer, Integer> cut = new TreeMap<>();
+
+    /** Whether a claim was broken; the report then has its cause, and the other claims get less. */
+    private boolean hasBroken;
 
     private record Searched(String claim, int n) {}
 
@@ -74,17 +86,19 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
      * @param claims their names
      * @param from the smallest group
      * @param to the largest group
-     * @param states the most states to explore in each group
+     * @param budget the most states to explore in each group; its values of the parameters share a few times that
      * @param told is given the name of each claim that is broken, with the run, before larger groups are looked at
      */
-    void breaking(Set<String> claims, int from, int to, long states, BiConsumer<String, Trace> told) {
+    void breaking(Set<String> claims, int from, int to, long budget, BiConsumer<String, Trace> told) {
         Set<String> open = new LinkedHashSet<>(claims);
         for (int n = from; n <= to && !open.isEmpty() && !cancelled.getAsBoolean(); n++) {
             Set<String> undecided = new LinkedHashSet<>();
             int complete = rounds;
             Map<String, Trace> among = new LinkedHashMap<>();
             ExplorationOptions options = ExplorationOptions.of(n).withValues(VALUES);
-            for (Protocol<P> protocol : instances.among(n)) {
+            List<Protocol<P>> allowed = instances.among(n);
+            long states = share(hasBroken ? Math.min(budget, AFTER_FIRST) : budget, allowed);
+            for (Protocol<P> protocol : allowed) {
                 Optional<Exploration> explored = explored(protocol, options, open, rounds, states);
                 complete = Math.min(
                         complete,
@@ -104,16 +118,40 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
                 known.merge(new Searched(claim, n), complete, Math::max);
             }
             if (n <= FEW && !input.map(each -> isCovered(each, FEW)).orElse(true)) {
-                for (Protocol<P> protocol : instances.among(n)) {
+                for (Protocol<P> protocol : allowed) {
                     explored(protocol, options.withValues(VALUES + 1), open, rounds, states / FEWER_STATES)
                             .ifPresent(explored -> shortest(explored, among));
                 }
             }
             // what the code does in every larger group as well, it was seen to do in a smaller one
             among.forEach(told);
+            hasBroken |= !among.isEmpty();
             open.removeAll(among.keySet());
-            open.removeAll(undecided);
+            cut.remove(n);
+            if (open.removeAll(undecided)) {
+                cut.put(n, complete);
+            }
         }
+    }
+
+    /** Notes that another search has broken a claim, so that later searches for the others are brief. */
+    void noteBroken() {
+        hasBroken = true;
+    }
+
+    private static long share(long states, List<?> allowed) {
+        return Math.max(1, states * INSTANCES / Math.max(INSTANCES, allowed.size()));
+    }
+
+    /** For each group whose search for runs that break claims was not finished, a sentence that says how far it came. */
+    List<String> cuts() {
+        return cut.entrySet().stream()
+                .map(group -> "the exploration of n=" + group.getKey()
+                        + (group.getValue() <= 0
+                                ? " covered no round in full, within its budget and the inputs and lies that it can list"
+                                : " reached its budget after " + group.getValue()
+                                        + (group.getValue() == 1 ? " round" : " rounds")))
+                .toList();
     }
 
     /**
@@ -162,10 +200,16 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
      */
     Optional<Trace> reaching(String name, int from, int to, long states) {
         for (int n = from; n <= to && !cancelled.getAsBoolean(); n++) {
-            for (Protocol<P> protocol : instances.among(n)) {
+            List<Protocol<P>> allowed = instances.among(n);
+            for (Protocol<P> protocol : allowed) {
                 Protocol<P> opposite = protocol.withClaims(NeverReached.of(protocol.spec(), name));
                 Map<String, Trace> found = new HashMap<>();
-                explored(opposite, ExplorationOptions.of(n).withValues(VALUES), Set.of(name), rounds, states)
+                explored(
+                                opposite,
+                                ExplorationOptions.of(n).withValues(VALUES),
+                                Set.of(name),
+                                rounds,
+                                share(states, allowed))
                         .ifPresent(explored -> shortest(explored, found));
                 if (found.containsKey(name)) {
                     return Optional.of(Trace.execute(protocol, found.get(name).schedule(), ""));

@@ -56,7 +56,7 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Stops with the smallest run so far once the runs tried have this many rounds in all, counted for each process.
+     * Gives up each kind of step once the runs tried for it have this many rounds in all, counted for each process.
      */
     public Shrinker<P> within(long steps) {
         return new Shrinker<>(protocol, assumptions, steps);
@@ -119,11 +119,13 @@ public final class Shrinker<P extends RoundProcess<?, ?>> {
             throw new IllegalArgumentException("nothing to shrink: " + broken);
         });
         Trace smallest = given;
-        AtomicLong left = new AtomicLong(budget);
+        List<AtomicLong> budgets =
+                KINDS.stream().map(kind -> new AtomicLong(budget)).toList();
         boolean smaller = true;
         while (smaller) {
             smaller = false;
             for (Function<Smaller, Stream<Schedule>> kind : KINDS) {
+                AtomicLong left = budgets.get(KINDS.indexOf(kind));
                 Optional<Trace> next = smaller(smallest, claim, kind, left);
                 while (next.isPresent()) {
                     smallest = next.get();

@@ -262,8 +262,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                     + " processes it is not defined: " + e.getMessage());
         }
         if (violation.isPresent() && violation.get().claim().equals(expected(obligation))) {
-            return new Execution.Reproduced(
-                    new Trace(schedule, protocol.fields().names(), states, violation));
+            return new Execution.Reproduced(new Trace(
+                    schedule, protocol.fields().names(), withProtocol(protocol, schedule, states), violation));
         }
         if (violation.isPresent() && violation.get().claim().equals(Violation.DEFINEDNESS)) {
             return new Execution.Undefined(
@@ -283,6 +283,19 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                 + " does not reproduce: the real code gives " + states + " and "
                 + violation.map(it -> "breaks \"" + it.claim() + "\"").orElse("breaks nothing") + "\n" + schedule
                 + "\nthe model says\n" + decoding.states(Tense.AFTER));
+    }
+
+    /** The same states as an execution gives them, which lets reports show the names of rounds and the messages. */
+    private List<List<List<Object>>> withProtocol(
+            Protocol<P> protocol, Schedule schedule, List<List<List<Object>>> states) {
+        try {
+            List<List<List<Object>>> executed =
+                    Trace.execute(protocol, schedule, "").states();
+            return executed.size() == states.size() ? executed : states;
+        } catch (ProtocolException e) {
+            // a constraint need not be defined in a state that no run reaches
+            return states;
+        }
     }
 
     /** Whether the code throws whenever the operation is not defined. */

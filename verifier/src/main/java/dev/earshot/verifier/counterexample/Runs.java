@@ -118,12 +118,12 @@ public final class Runs {
 
     /**
      * The sequent whose counterexamples are the runs of this many rounds in the last of which an operation is not
-     * defined. Empty if that round has no such operation.
+     * defined; without rounds, one of {@code init}. Empty if there is no such operation.
      */
     public Optional<Sequent> undefined(int rounds) {
         int last = rounds - 1;
         if (rounds == 0) {
-            return Optional.empty();
+            return undefinedInit();
         }
         List<Definedness> all =
                 system.rounds().get(last % system.rounds().size()).defined();
@@ -136,6 +136,20 @@ public final class Runs {
                 ? Optional.empty()
                 : Optional.of(new Unrolling(initial(), steps(rounds, last))
                         .claiming("defined in round " + last, new Labelled("defined", goal), phase(last), last));
+    }
+
+    /** The sequent whose counterexamples are the inputs for which {@code init} throws. Empty if it cannot. */
+    private Optional<Sequent> undefinedInit() {
+        List<Definedness> all = system.initial().defined();
+        List<Term> throwing = all.stream()
+                .filter(each -> !each.isInRange())
+                .map(Definedness::closed)
+                .toList();
+        Labelled goal = new Labelled("defined", Terms.implies(inRange(all), Terms.and(throwing)));
+        return throwing.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Unrolling(premises.constants(), List.of()).claiming("init is defined", goal, phase(0), 0));
     }
 
     /**

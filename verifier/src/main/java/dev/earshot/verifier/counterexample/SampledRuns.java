@@ -55,7 +55,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private static final int LONGEST = 300;
 
     private static final int VALUES = 2;
-    private static final long SHRINKING = 100_000;
+    private static final long SHRINKING = 60_000;
 
     /**
      * How hard to look. The stages have different seeds.
@@ -175,11 +175,11 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         return found.values().stream().filter(it -> it.violation().isPresent()).count();
     }
 
-    /** The claims without a run, and those that are broken in a larger group only. */
+    /** The claims without a run, and those whose run is of a larger group. */
     private Set<String> open(int n) {
         Set<String> open = new HashSet<>(claims);
         found.forEach((claim, trace) -> {
-            if (trace.violation().isEmpty() || trace.schedule().n() <= n) {
+            if (trace.schedule().n() <= n) {
                 open.remove(claim);
             }
         });
