@@ -65,6 +65,20 @@ class ContinuationsTest {
     }
 
     @Test
+    void the_example_of_the_manual_decides_after_a_lost_phase() {
+        var protocol = Protocol.of(() -> new ToyLastVoting<Integer>());
+        Schedule schedule = run(protocol, List.of(5, 7, 9), HeardOfSets.silent(3), HeardOfSets.complete(3));
+
+        // region continue
+        Continuation result = Continuations.find(protocol, schedule.first(1), new Goal.AllDecide());
+        String table =
+                result instanceof Continuation.Found found ? found.trace().table() : result.text();
+        // endregion
+
+        assertThat(table.lines()).hasSize(2 + 8);
+    }
+
+    @Test
     void a_correct_algorithm_has_no_run_of_any_length_against_agreement() {
         var protocol = Protocol.of(() -> new ToyOneThirdRule<Integer>());
 
