@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Where an operator's own classes are: jars and folders of class files. */
@@ -42,7 +43,7 @@ public final class ClassPath {
     }
 
     /** No classes but those of Earshot. */
-    static ClassPath empty() {
+    public static ClassPath empty() {
         return new ClassPath("", Map.of());
     }
 
@@ -51,7 +52,7 @@ public final class ClassPath {
      *
      * @throws InputException if there is none at a place
      */
-    static ClassPath of(String text, Console console) {
+    public static ClassPath of(String text, Console console) {
         Map<Path, String> places = new LinkedHashMap<>();
         for (String entry : text.split(File.pathSeparator, -1)) {
             try {
@@ -75,9 +76,21 @@ public final class ClassPath {
      * @throws InputException if a place cannot be read
      */
     List<Found> named(String simpleName) {
+        return found(name -> CompiledProtocols.hasSimpleName(name, simpleName));
+    }
+
+    /** The names of the classes on the path that can be run, with or without claims. */
+    public List<String> protocols() {
+        return found(name -> true).stream()
+                .filter(it -> it.kind() == CompiledProtocols.Kind.PROTOCOL
+                        || it.kind() == CompiledProtocols.Kind.WITHOUT_CLAIMS)
+                .map(Found::name)
+                .toList();
+    }
+
+    private List<Found> found(Predicate<String> wanted) {
         try {
-            return CompiledProtocols.in(
-                    List.copyOf(places.keySet()), loader, name -> CompiledProtocols.hasSimpleName(name, simpleName));
+            return CompiledProtocols.in(List.copyOf(places.keySet()), loader, wanted);
         } catch (UncheckedIOException e) {
             throw new InputException("--classpath: " + e.getMessage() + "; give folders of class files and jars", e);
         }

@@ -101,6 +101,17 @@ public final class ParameterOption {
     }
 
     /**
+     * The same, with the smallest values that the group allows for those that are still missing.
+     *
+     * @throws InputException if the algorithm of the class has no such parameter, or the group allows no values
+     */
+    public Map<String, Integer> orSmallest(Class<?> type, int n) {
+        Map<String, Integer> values = knownValues(type, n, Protocol.parameterTexts(type));
+        return Protocols.linked(type, () -> SmallestParameters.of(type, values, n))
+                .orElseGet(() -> values(type, n));
+    }
+
+    /**
      * A value that a group of n allows together with those known, as an example; without one if none of the smallest is
      * allowed.
      */

@@ -9,13 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The folders with the sources that reports quote and name. */
-final class SourceFolders {
+public final class SourceFolders {
     private static final List<String> CUSTOMARY = List.of("", "src", "src/main/java", "src/test/java");
 
     private SourceFolders() {}
 
     /** Reads class files and quotes sources below the folder: its own, and those of a module in it. */
-    static Reader reader(Path folder) {
+    public static Reader reader(Path folder) {
+        return Reader.withSources(roots(folder));
+    }
+
+    /** The customary roots of sources in the folder, and in each module in it. */
+    public static List<Path> roots(Path folder) {
         List<Path> roots = new ArrayList<>(in(folder));
         try (DirectoryStream<Path> modules = Files.newDirectoryStream(folder, Files::isDirectory)) {
             for (Path module : modules) {
@@ -23,9 +28,9 @@ final class SourceFolders {
             }
         } catch (IOException e) {
             // a folder that cannot be listed has no source to quote
-            return Reader.withSources(roots);
+            return roots;
         }
-        return Reader.withSources(roots);
+        return roots;
     }
 
     /**
