@@ -17,6 +17,7 @@ import dev.earshot.cli.run.RunCommand;
 import dev.earshot.cli.run.SampleCommand;
 import dev.earshot.cli.run.SimulateCommand;
 import dev.earshot.cli.shard.MergeCommand;
+import dev.earshot.cli.ui.UiCommand;
 import dev.earshot.cli.verify.ExplainCommand;
 import dev.earshot.cli.verify.InferCommand;
 import dev.earshot.cli.verify.ShowCommand;
@@ -61,6 +62,7 @@ final class Commands {
             ExperimentCommand.class,
             MergeCommand.class,
             ReplayCommand.class,
+            UiCommand.class,
             NodeCommand.class,
             ProposeCommand.class,
             StatusCommand.class,

@@ -55,7 +55,28 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "java..", "org.jspecify..", "dev.earshot..", "picocli..", "com.fasterxml.jackson.core..");
+                    "java..",
+                    "org.jspecify..",
+                    "dev.earshot..",
+                    "picocli..",
+                    "com.fasterxml.jackson.core..",
+                    "com.sun.net.httpserver..");
+
+    @ArchTest
+    static final ArchRule only_the_workbench_serves_http = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.earshot.cli.ui")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("com.sun.net.httpserver..");
+
+    @ArchTest
+    static final ArchRule the_workbench_s_server_runs_no_algorithm = noClasses()
+            .that()
+            .resideInAPackage("dev.earshot.cli.ui")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.earshot.specs.lockstep..", "dev.earshot.verifier..");
 
     @ArchTest
     static final ArchRule only_the_process_exits_and_sees_the_streams_of_the_process = noClasses()
@@ -65,6 +86,8 @@ class ArchitectureTest {
             .doNotHaveSimpleName("Console")
             .and()
             .doNotHaveSimpleName("Rehearsal")
+            .and()
+            .doNotHaveFullyQualifiedName("dev.earshot.cli.ui.worker.Worker")
             .should()
             .accessClassesThat()
             .belongToAnyOf(System.class);

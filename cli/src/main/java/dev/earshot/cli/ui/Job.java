@@ -1,0 +1,105 @@
+package dev.earshot.cli.ui;
+
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.ui.worker.Draft;
+import dev.earshot.cli.ui.worker.Json;
+import dev.earshot.cli.ui.worker.Wire.Call;
+import dev.earshot.cli.ui.worker.Wire.Done;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Long work of one kind, a search or a verification, in a process of its own. New work replaces the old. */
+final class Job {
+    private final Supplier<Child> children;
+    private final Runnable changed;
+    /** An idle child is kept, since it is warm. */
+    private @Nullable Child child;
+
+    private int id;
+    private boolean running;
+    private String subject = "";
+    private Done outcome = failed("");
+
+    /** @param changed is told whenever the status is another one */
+    Job(Supplier<Child> children, Runnable changed) {
+        this.children = children;
+        this.changed = changed;
+    }
+
+    private static Done failed(String why) {
+        return new Done(Json.of("error", why).toString(), List.of());
+    }
+
+    /**
+     * Begins the work, and returns its id.
+     *
+     * @param about names it in the page
+     */
+    synchronized int start(String about, Call call) {
+        cancel();
+        Child worker = child == null ? children.get() : child;
+        child = worker;
+        subject = about;
+        running = true;
+        int mine = ++id;
+        Thread thread = new Thread(() -> finish(mine, answer(worker, call)), "earshot-ui-job");
+        thread.setDaemon(true);
+        thread.start();
+        changed.run();
+        return mine;
+    }
+
+    private static Done answer(Child worker, Call call) {
+        try {
+            return worker.call(call);
+        } catch (Child.Failure e) {
+            return failed(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private synchronized void finish(int finished, Done done) {
+        if (finished == id && running) {
+            running = false;
+            outcome = done;
+            changed.run();
+        }
+    }
+
+    synchronized void cancel() {
+        if (running) {
+            forget();
+            outcome = failed("cancelled");
+        }
+    }
+
+    /** Ends the process and drops the outcome, which was about other classes. */
+    synchronized void forget() {
+        if (child != null) {
+            child.close();
+        }
+        child = null;
+        running = false;
+        outcome = failed("");
+        changed.run();
+    }
+
+    synchronized String subject() {
+        return subject;
+    }
+
+    synchronized String status() {
+        return Json.of("id", id)
+                .and("subject", subject)
+                .and("running", running)
+                .andText("outcome", running ? "{}" : outcome.text());
+    }
+
+    /** A run in the outcome of the work with this id. */
+    synchronized Draft run(int of, int index) {
+        if (of != id || running || index >= outcome.drafts().size()) {
+            throw new InputException("that run belongs to an earlier answer; use the present one");
+        }
+        return outcome.drafts().get(index);
+    }
+}

@@ -1,0 +1,241 @@
+package dev.earshot.cli.ui;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.ui.Branches.Branch;
+import dev.earshot.cli.ui.worker.Draft;
+import dev.earshot.cli.ui.worker.Form;
+import dev.earshot.cli.ui.worker.Json;
+import dev.earshot.cli.ui.worker.Wire.Call;
+import dev.earshot.cli.ui.worker.Wire.Done;
+import dev.earshot.cli.ui.worker.Wire.Task;
+import dev.earshot.cli.ui.worker.Worker;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Answers the page's requests, in JSON. A request names its branch and step, so several tabs can share a session. */
+final class Session implements AutoCloseable {
+    /** What the page can ask, as the last part of the path. */
+    enum Route {
+        STATUS,
+        LIBRARY,
+        VIEW,
+        CREATE,
+        OPEN,
+        UPLOAD,
+        FOUND,
+        VERDICT,
+        EDIT,
+        UNDO,
+        REDO,
+        FORK,
+        CLOSE,
+        EXPLAIN,
+        EXPORT,
+        SEARCH,
+        CANCEL,
+        VERIFY
+    }
+
+    /** A small heap is soon exhausted by code that never stops allocating. */
+    private static final List<String> IMPATIENT = List.of("-Dearshot.call.seconds=3", "-Xmx1g");
+
+    private static final Duration RUN_PATIENCE = Duration.ofMinutes(1);
+    private static final Duration JOB_PATIENCE = Duration.ofHours(1);
+    private static final int POLL_SECONDS = 20;
+
+    private final Path caches;
+    private final KeptRuns kept;
+    private final boolean verifying;
+    private final Child child;
+    private final Runner runner;
+    private final Job search;
+    private final Job verification;
+    private final Branches branches = new Branches();
+    private final AtomicInteger version = new AtomicInteger();
+    private final AtomicInteger loads = new AtomicInteger();
+    private final AtomicReference<CompletableFuture<Boolean>> news = new AtomicReference<>(new CompletableFuture<>());
+    /** What the next view tells the user once. */
+    private String note = "";
+
+    /** @param verifying whether algorithms are verified without being asked */
+    Session(Console console, List<Path> classPath, KeptRuns kept, boolean verifying) {
+        this.caches = console.caches();
+        this.kept = kept;
+        this.verifying = verifying;
+        this.child = new Child(console, Worker.command(classPath, IMPATIENT), RUN_PATIENCE);
+        this.runner = new Runner(child);
+        List<String> patient = Worker.command(classPath, List.of());
+        this.search = new Job(() -> new Child(console, patient, JOB_PATIENCE), this::announce);
+        this.verification = new Job(() -> new Child(console, patient, JOB_PATIENCE), this::announce);
+    }
+
+    /**
+     * The answer to one request.
+     *
+     * @throws InputException or {@link Child.Failure} if there is none; the branches are unchanged then
+     */
+    String answer(Route route, Form form) {
+        if (route == Route.STATUS) {
+            return status(form);
+        }
+        if (route == Route.CANCEL) {
+            search.cancel();
+            return "{}";
+        }
+        return inTurn(route, form);
+    }
+
+    private synchronized String inTurn(Route route, Form form) {
+        return switch (route) {
+            case STATUS, CANCEL -> throw new AssertionError(route + " does not wait for its turn");
+            case LIBRARY ->
+                Json.of("runs", kept.names())
+                        .and("folder", kept.folder().toString())
+                        .andText("protocols", runner.call(Task.PROTOCOLS, form).text());
+            case VIEW -> view(form);
+            case CREATE -> shown(create(form), form);
+            case OPEN -> shown(open(kept.file(form.text("name"))), form);
+            case UPLOAD ->
+                shown(
+                        read(
+                                form.text("name"),
+                                Form.EMPTY.with("name", form.text("name")).with("text", form.text("text"))),
+                        form);
+            case FOUND -> shown(branches.open(form.text("name"), search.run(id(form, "job"), 0)), form);
+            case VERDICT ->
+                shown(branches.open(form.text("name"), verification.run(id(form, "job"), id(form, "run"))), form);
+            case EDIT -> {
+                Branch branch = branch(form);
+                branch.edit(
+                        runner.call(Task.EDIT, form, branch.draft()).drafts().get(0));
+                yield view(form.has("then") ? form.with("at", form.text("then")) : form);
+            }
+            case UNDO, REDO -> {
+                branch(form).move(route == Route.UNDO ? -1 : 1);
+                yield view(form);
+            }
+            case FORK -> {
+                Branch from = branch(form);
+                yield view(form.with("branch", branches.add("copy of " + from.id, from.draft()).id));
+            }
+            case CLOSE -> {
+                branches.close(branch(form).id);
+                yield view(form);
+            }
+            case EXPLAIN ->
+                runner.call(Task.EXPLAIN, form, branch(form).draft()).text();
+            case EXPORT -> runner.export(branch(form).draft(), form);
+            case SEARCH -> {
+                Call call = new Call(Task.SEARCH, form, List.of(branch(form).draft()));
+                yield Json.of("id", search.start(form.text("subject"), call)).toString();
+            }
+            case VERIFY -> {
+                verify(branch(form).draft().protocol());
+                yield "{}";
+            }
+        };
+    }
+
+    private static int id(Form form, String field) {
+        return form.number(field, 0, Integer.MAX_VALUE);
+    }
+
+    private Branch branch(Form form) {
+        return branches.get(id(form, "branch"));
+    }
+
+    /** A new run of the algorithm that the form names. */
+    synchronized Branch create(Form form) {
+        Draft draft = runner.call(Task.CREATE, form).drafts().get(0);
+        return branches.add(draft.protocol().replaceFirst(".*[.$]", ""), draft);
+    }
+
+    /** The run in a file that the user has named. */
+    synchronized Branch open(Path file) {
+        return read(String.valueOf(file.getFileName()), Form.EMPTY.with("file", file));
+    }
+
+    private Branch read(String name, Form source) {
+        Done done = runner.call(Task.READ, source);
+        note = done.text();
+        return branches.open(
+                name.replaceFirst("\\.itf\\.json$", ""), done.drafts().get(0));
+    }
+
+    /** A run opens at its end, and a counterexample to induction at its state. */
+    private String shown(Branch branch, Form form) {
+        return view(form.with("branch", branch.id).with("at", opening(branch)));
+    }
+
+    private static int opening(Branch branch) {
+        return branch.draft().start() == null ? branch.draft().rounds().size() : 0;
+    }
+
+    private String view(Form form) {
+        boolean isOpen = form.has("branch") && branches.has(id(form, "branch"));
+        if (!isOpen && branches.latest() > 0) {
+            return shown(branches.get(branches.latest()), form);
+        }
+        Json json = Json.of("branches", branches.json()).and("note", note).and("loads", loads.get());
+        note = "";
+        if (!isOpen) {
+            return json.toString();
+        }
+        Draft draft = branch(form).draft();
+        if (verifying && !verification.subject().equals(draft.protocol())) {
+            verify(draft.protocol());
+        }
+        int against = form.has("against") ? id(form, "against") : 0;
+        boolean compares = against != branch(form).id
+                && branches.has(against)
+                && branches.get(against).draft().protocol().equals(draft.protocol());
+        json.and("branch", branch(form).id).and("against", compares ? against : 0);
+        return runner.view(json, draft, compares ? branches.get(against).draft() : null, form);
+    }
+
+    private void verify(String protocol) {
+        verification.start(
+                protocol,
+                new Call(Task.VERIFY, Form.EMPTY.with("protocol", protocol).with("caches", caches), List.of()));
+    }
+
+    /** Class files have changed: nothing that was computed from the old ones is shown again. */
+    synchronized void reload() {
+        search.forget();
+        if (!verification.subject().isEmpty()) {
+            verify(verification.subject());
+        }
+        runner.renew();
+        loads.incrementAndGet();
+        announce();
+    }
+
+    private void announce() {
+        version.incrementAndGet();
+        Objects.requireNonNull(news.getAndSet(new CompletableFuture<>())).complete(true);
+    }
+
+    /** Waits for a while if the page has seen the present status. */
+    private String status(Form form) {
+        CompletableFuture<Boolean> next = Objects.requireNonNull(news.get()).copy();
+        if (form.has("seen") && id(form, "seen") == version.get()) {
+            next.completeOnTimeout(false, POLL_SECONDS, TimeUnit.SECONDS).join();
+        }
+        return "{\"version\":" + version.get() + ",\"loads\":" + loads.get() + ",\"search\":" + search.status()
+                + ",\"verification\":" + verification.status() + "}";
+    }
+
+    @Override
+    public void close() {
+        child.close();
+        search.forget();
+        verification.forget();
+    }
+}

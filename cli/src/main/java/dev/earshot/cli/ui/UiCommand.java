@@ -1,0 +1,138 @@
+package dev.earshot.cli.ui;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.Interruption;
+import dev.earshot.cli.console.Recordings;
+import dev.earshot.cli.options.ClassFiles;
+import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.options.Command;
+import dev.earshot.cli.options.Help;
+import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.ui.worker.Form;
+import java.io.IOException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Serves the workbench until the process is told to end. */
+@picocli.CommandLine.Command(
+        name = "ui",
+        description = {
+            "Step through a run in a browser, change who hears whom, and see what the code does.",
+            "Serves one page on 127.0.0.1 and prints its address, until Ctrl-C. When class files on --classpath change,"
+                    + " the run is executed and the claims are verified again."
+        })
+public final class UiCommand implements Command {
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final int LAST_PORT = 65_535;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PROTOCOL|FILE",
+            description = "A name that list prints, a class on --classpath, or a kept run, FILE.itf.json. Without one,"
+                    + " choose in the page.")
+    @Nullable
+    String subject;
+
+    @Mixin
+    ClassPathOption classPath = new ClassPathOption();
+
+    @Option(names = "--port", paramLabel = "N", description = "The port to listen on (default: a free one).")
+    int port;
+
+    @Option(
+            names = "--n",
+            paramLabel = "N",
+            description = "The number of processes to begin with (default: 3, if the algorithm allows that).")
+    @Nullable
+    String n;
+
+    @Option(
+            names = {"-P", "--parameter"},
+            paramLabel = "NAME=VALUE",
+            description = "The value of a parameter to begin with, as in -P f=1.")
+    List<String> parameters = List.of();
+
+    @Option(
+            names = "--runs",
+            paramLabel = "DIR",
+            description = "The folder whose kept runs the page offers (default: target/earshot).")
+    Path runs = Path.of("target", "earshot");
+
+    @Option(names = "--no-verify", description = "Verify only when the page asks for it.")
+    boolean noVerify;
+
+    @Mixin
+    Help help = new Help();
+
+    @Override
+    public Exit run(Console console) throws InterruptedException {
+        if (port < 0 || port > LAST_PORT) {
+            throw new InputException("--port " + port + " is no port; give one from 1 to " + LAST_PORT + ", or none");
+        }
+        List<Path> places = classPath.places(console);
+        ClassFiles loaded = ClassFiles.in(places);
+        try (Session session = new Session(console, places, new KeptRuns(console, runs), !noVerify);
+                Server server = listening(console, session)) {
+            begin(console, session);
+            Thread watcher = new Thread(() -> watch(loaded, session), "earshot-ui-classes");
+            watcher.setDaemon(true);
+            watcher.start();
+            console.out().println("the workbench is at " + server.address());
+            console.out().flush();
+            console.err().println("whoever has this address can run the code; Ctrl-C ends");
+            try {
+                Interruption.serve(session::close, new CompletableFuture<>());
+            } finally {
+                watcher.interrupt();
+            }
+        }
+        return Exit.HOLDS;
+    }
+
+    private Server listening(Console console, Session session) {
+        try {
+            return new Server(port, PATIENCE, session::answer, console.err());
+        } catch (IOException e) {
+            throw new InputException(
+                    "port " + port + " of 127.0.0.1 cannot be used: " + e.getMessage()
+                            + "; give another --port, or none",
+                    e);
+        }
+    }
+
+    private void begin(Console console, Session session) {
+        boolean isFile = subject != null && (subject.endsWith(".json") || subject.contains("/"));
+        if ((subject == null || isFile) && (n != null || !parameters.isEmpty())) {
+            throw new InputException("--n and -P are for a new run; name a PROTOCOL, or leave them out");
+        }
+        try {
+            if (subject != null && isFile) {
+                session.open(Recordings.locate(console, Path.of(subject)));
+            } else if (subject != null) {
+                Form form = Form.EMPTY.with("protocol", subject).with("parameters", String.join("\n", parameters));
+                session.create(n == null ? form : form.with("n", n));
+            }
+        } catch (Child.Failure | InvalidPathException e) {
+            throw new InputException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static void watch(ClassFiles first, Session session) {
+        try {
+            for (ClassFiles loaded = first; !loaded.places().isEmpty(); session.reload()) {
+                loaded.awaitChange();
+                loaded = ClassFiles.settled(loaded.places());
+            }
+        } catch (InterruptedException e) {
+            // the command has ended
+        }
+    }
+}

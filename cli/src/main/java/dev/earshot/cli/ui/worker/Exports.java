@@ -1,0 +1,72 @@
+package dev.earshot.cli.ui.worker;
+
+import dev.earshot.cli.console.InputException;
+import dev.earshot.specs.diagram.Diagram;
+import dev.earshot.specs.diagram.RunPage;
+import dev.earshot.specs.diagram.RunView;
+import dev.earshot.specs.diagram.Truth;
+import dev.earshot.specs.diagram.Window;
+import dev.earshot.specs.itf.ItfWriter;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Trace;
+import java.util.List;
+
+/** Writes the whole run as the text of a file, which the browser saves. */
+final class Exports {
+    private enum Format {
+        ITF,
+        SVG,
+        HTML,
+        JUNIT
+    }
+
+    private Exports() {}
+
+    /** The field {@code faulty} says that the code is known to hang in this run, or to end its process. */
+    static Json of(Loaded loaded, Form form) {
+        Protocol<?> protocol = loaded.protocol();
+        Format format = form.choice("format", Format.class);
+        if (form.has("faulty")) {
+            if (format != Format.ITF) {
+                throw new InputException("this run cannot be executed to its end; save it as ITF, or end it earlier");
+            }
+            return file(
+                    protocol.name() + ".itf.json",
+                    ItfWriter.write(
+                            protocol, loaded.schedule(loaded.draft().rounds().size())));
+        }
+        RunView run = loaded.executed();
+        return switch (format) {
+            case ITF -> file(protocol.name() + ".itf.json", ItfWriter.write(protocol, whole(protocol, run)));
+            case SVG -> file(protocol.name() + ".svg", Diagram.file(run, Window.all(run)));
+            case HTML -> file(protocol.name() + ".html", RunPage.html(run, Window.all(run)));
+            case JUNIT -> file(JunitSource.name(protocol) + ".java", JunitSource.of(protocol, trace(protocol, run)));
+        };
+    }
+
+    private static Json file(String name, String text) {
+        return Json.of("name", name).and("text", text);
+    }
+
+    /** The run up to a violation, preferably one that begins in its last step. */
+    private static Trace trace(Protocol<?> protocol, RunView run) {
+        return run.steps().get(run.last()).truths().stream()
+                .filter(truth -> truth.isBroken() && truth.status() == Truth.Status.FALSE)
+                .map(truth -> Trace.execute(protocol, run.schedule(), truth.name()))
+                .filter(trace -> trace.violation().isPresent() && isWhole(trace, run))
+                .findFirst()
+                .orElseGet(() -> Trace.execute(protocol, run.schedule()));
+    }
+
+    private static boolean isWhole(Trace trace, RunView run) {
+        return trace.schedule().rounds().size() == run.schedule().rounds().size();
+    }
+
+    /** Recorded states end at the violation, so a run that goes on after it is saved without them. */
+    private static Trace whole(Protocol<?> protocol, RunView run) {
+        Trace trace = trace(protocol, run);
+        Schedule schedule = run.schedule();
+        return isWhole(trace, run) ? trace : new Trace(schedule, List.of(), List.of(), trace.violation());
+    }
+}

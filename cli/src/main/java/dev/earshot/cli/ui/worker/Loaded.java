@@ -1,0 +1,208 @@
+package dev.earshot.cli.ui.worker;
+
+import dev.earshot.cli.console.InputException;
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.diagram.RunView;
+import dev.earshot.specs.lockstep.Content;
+import dev.earshot.specs.lockstep.Lockstep;
+import dev.earshot.specs.lockstep.Moment;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.RecordedCoins.Toss;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.StepException;
+import dev.earshot.specs.types.Scope;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** A draft with its algorithm as it is compiled now. Loading reads its values, and executes no round. */
+final class Loaded {
+    private final Draft draft;
+    private final Protocol<?> protocol;
+    private final Scope scope;
+    private final IntConsumer progress;
+    /** Without rounds. */
+    private final Schedule setup;
+
+    private @Nullable RunView executed;
+
+    /** @throws InputException if the draft does not fit the class */
+    Loaded(Protocol<?> protocol, Draft draft, IntConsumer progress) {
+        this.draft = draft;
+        this.progress = progress;
+        this.protocol = protocol;
+        this.scope = Scope.of(protocol.type());
+        List<Object> inputs = new ArrayList<>();
+        for (int p = 0; p < draft.n(); p++) {
+            inputs.add(ValueText.parse(draft.inputs().get(p), scope.input(), draft.n(), "the input of p" + p));
+            protocol.inputs().requireNoNull(inputs.get(p));
+        }
+        this.setup = new Schedule(
+                protocol.type().getName(),
+                protocol.parameters(),
+                inputs,
+                draft.coordinators().stream().map(Pid::of).toList(),
+                draft.coins().stream()
+                        .map(coin -> new Toss(coin.round(), Pid.of(coin.process()), coin.outcome()))
+                        .toList(),
+                List.of(),
+                Optional.ofNullable(draft.start())
+                        .map(start -> new Moment(
+                                start.round(),
+                                PidSet.ofBits(start.alive()),
+                                states(start.initial(), inputs),
+                                states(start.now(), inputs))));
+    }
+
+    /** A field that the class has gained since starts as {@code init} leaves it. */
+    private List<List<Object>> states(List<Map<String, String>> texts, List<Object> inputs) {
+        List<List<Object>> states = new ArrayList<>();
+        for (int p = 0; p < texts.size(); p++) {
+            List<Object> values = new ArrayList<>();
+            for (Field field : protocol.fields().fields()) {
+                String name = protocol.fields().names().get(values.size());
+                String text = texts.get(p).get(name);
+                values.add(
+                        text == null
+                                ? Lockstep.start(protocol, inputs).values()[p][values.size()]
+                                : ValueText.parse(text, scope.field(field), draft.n(), name + " of p" + p));
+            }
+            states.add(values);
+        }
+        return states;
+    }
+
+    /** The inverse of loading. */
+    static Draft draft(Protocol<?> protocol, Schedule schedule) {
+        int n = schedule.n();
+        Draft.requireWithinLimits(n, schedule.rounds().size());
+        List<Draft.Round> rounds = new ArrayList<>();
+        for (HeardOfSets sets : schedule.rounds()) {
+            Map<Integer, String> lies = new HashMap<>();
+            sets.altered()
+                    .forEach(lie ->
+                            lies.put(lie.receiver().index() * n + lie.sender().index(), ValueText.of(lie.message())));
+            rounds.add(new Draft.Round(Draft.Round.of(sets).matrix(), lies));
+        }
+        return new Draft(
+                protocol.type().getName(),
+                schedule.parameters(),
+                schedule.inputs().stream().map(ValueText::of).toList(),
+                schedule.coordinators().stream().map(Pid::index).toList(),
+                schedule.coins().stream()
+                        .map(toss -> new Draft.Coin(toss.round(), toss.process().index(), toss.outcome()))
+                        .toList(),
+                rounds,
+                schedule.start().map(moment -> start(protocol, moment)).orElse(null));
+    }
+
+    static Draft.Start start(Protocol<?> protocol, Moment moment) {
+        return new Draft.Start(
+                moment.round(),
+                moment.alive().bits(),
+                texts(protocol, moment.initial()),
+                texts(protocol, moment.now()));
+    }
+
+    private static List<Map<String, String>> texts(Protocol<?> protocol, List<List<Object>> states) {
+        List<Map<String, String>> texts = new ArrayList<>();
+        for (List<Object> state : states) {
+            Map<String, String> fields = new HashMap<>();
+            for (int i = 0; i < state.size(); i++) {
+                fields.put(protocol.fields().names().get(i), ValueText.of(state.get(i)));
+            }
+            texts.add(Map.copyOf(fields));
+        }
+        return List.copyOf(texts);
+    }
+
+    Draft draft() {
+        return draft;
+    }
+
+    Protocol<?> protocol() {
+        return protocol;
+    }
+
+    Schedule setup() {
+        return setup;
+    }
+
+    /** The whole run, executed on first use. */
+    RunView executed() {
+        if (executed == null) {
+            executed = RunView.execute(protocol, schedule(draft.rounds().size()), progress);
+        }
+        return executed;
+    }
+
+    /** The first rounds, with those of their lies that can be told. */
+    Schedule schedule(int count) {
+        List<HeardOfSets> rounds = new ArrayList<>();
+        if (draft.first(count).rounds().stream().anyMatch(it -> !it.lies().isEmpty())) {
+            try {
+                run(count, rounds);
+            } catch (StepException e) {
+                // whoever executes the schedule meets it again
+            }
+        }
+        draft.rounds().subList(rounds.size(), count).forEach(round -> rounds.add(round.sets(draft.n())));
+        return setup.withRounds(rounds);
+    }
+
+    /** The processes after so many rounds. */
+    Lockstep<?> after(int count) {
+        return run(count, new ArrayList<>());
+    }
+
+    private Lockstep<?> run(int count, List<HeardOfSets> rounds) {
+        progress.accept(0);
+        Lockstep<?> run = setup.start(protocol);
+        for (int i = 0; i < count; i++) {
+            progress.accept(i + 1);
+            rounds.add(transmission(run, draft.rounds().get(i)));
+            run.step(rounds.get(i));
+        }
+        return run;
+    }
+
+    /** A lie rests while its message is lost, not sent, or the same: the next edit may bring it back. */
+    private HeardOfSets transmission(Lockstep<?> run, Draft.Round round) {
+        int n = draft.n();
+        run.send();
+        List<HeardOfSets.Altered> altered = new ArrayList<>();
+        round.lies().forEach((place, text) -> {
+            Pid from = Pid.of(place % n);
+            Pid to = Pid.of(place / n);
+            try {
+                Object lie = lie(run.round(), text);
+                if (round.hears(place)
+                        && run.sent(from, to)
+                                .filter(sent -> Content.differ(sent, lie))
+                                .isPresent()) {
+                    altered.add(new HeardOfSets.Altered(to, from, lie));
+                }
+            } catch (InputException e) {
+                // the round has messages of another type since the lie was made
+            }
+        });
+        return round.sets(n).altering(altered);
+    }
+
+    /** A message of this round, counted from 0. */
+    Object lie(int round, String text) {
+        Class<?> kind = protocol.rounds().get(round % protocol.rounds().size());
+        Object lie = ValueText.parse(text, scope.message(kind), draft.n(), "a message of " + kind.getSimpleName());
+        if (lie == null || Content.holdsNull(lie)) {
+            throw new InputException("a message cannot be '" + text + "': it is or holds null; lose it instead");
+        }
+        return lie;
+    }
+}

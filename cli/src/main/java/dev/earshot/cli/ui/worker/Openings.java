@@ -1,0 +1,91 @@
+package dev.earshot.cli.ui.worker;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.Recordings;
+import dev.earshot.cli.options.ClassPath;
+import dev.earshot.cli.options.InputTexts;
+import dev.earshot.cli.options.ParameterOption;
+import dev.earshot.cli.options.Protocols;
+import dev.earshot.cli.ui.worker.Wire.Done;
+import dev.earshot.protocols.Catalog;
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.itf.ItfFile;
+import dev.earshot.specs.itf.Recording;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Trace;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** Makes the first draft of a branch, from an algorithm's name or from a kept run. */
+final class Openings {
+    /** The first of these that the algorithm allows is the size of a new run. */
+    private static final List<Integer> SIZES = List.of(3, 4, 5, 6, 7, 2, 1);
+
+    private Openings() {}
+
+    static Json protocols(ClassPath classes) {
+        return Json.of("own", classes.protocols()).and("catalogue", Catalog.names());
+    }
+
+    /** One phase in which all hear all. */
+    static Draft create(ClassPath classes, Form form) {
+        Class<?> type = Protocols.find(form.text("protocol"), classes);
+        ParameterOption given = new ParameterOption(
+                form.has("parameters") ? form.text("parameters").lines().toList() : List.of());
+        InputException refusal = null;
+        for (int n : form.has("n") ? List.of(form.number("n", 1, Draft.PROCESSES)) : SIZES) {
+            try {
+                Protocol<?> protocol = Protocols.make(type, given.orSmallest(type, n), n);
+                return Loaded.draft(
+                        protocol,
+                        new Schedule(
+                                type.getName(),
+                                protocol.parameters(),
+                                InputTexts.parse(null, protocol, n),
+                                List.of(),
+                                List.of(),
+                                Collections.nCopies(protocol.rounds().size(), HeardOfSets.complete(n))));
+            } catch (InputException e) {
+                refusal = refusal == null ? e : refusal;
+            }
+        }
+        throw Objects.requireNonNull(refusal);
+    }
+
+    /** The run in a {@code file}, or in a {@code text} with a {@code name}; the answer says if the code has changed. */
+    static Done read(Console console, ClassPath classes, Form form) {
+        String name = form.text(form.has("file") ? "file" : "name");
+        ItfFile file =
+                form.has("file") ? Recordings.read(console, Path.of(name)) : ItfFile.parse(name, form.text("text"));
+        Draft.requireWithinLimits(file.n(), 0);
+        Class<?> type = classes.find(file.protocol())
+                .orElseThrow(() -> new InputException("'" + name + "' is a run of " + file.protocol()
+                        + ", which is no class of Earshot and not on --classpath; say with --classpath where it is"));
+        Protocol<?> protocol = Protocols.make(type, file.parameters());
+        Recording recording = file.decode(protocol);
+        Draft draft = Loaded.draft(protocol, recording.schedule());
+        return new Done(
+                difference(protocol, recording)
+                        .map(what -> "the code does something else than '" + name + "' recorded: " + what)
+                        .orElse(""),
+                List.of(draft));
+    }
+
+    private static Optional<String> difference(Protocol<?> protocol, Recording recording) {
+        if (recording.states().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return recording.firstDifference(Trace.execute(
+                    protocol, recording.schedule(), recording.violation().orElse("")));
+        } catch (ProtocolException | IllegalArgumentException e) {
+            return Optional.ofNullable(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,58 @@
+package dev.earshot.cli.ui.worker;
+
+import dev.earshot.cli.ui.worker.Wire.Done;
+import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.explore.Continuations;
+import dev.earshot.verifier.explore.answer.Continuation;
+import dev.earshot.verifier.explore.question.Goal;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Asks the explorer for a run from a step of the draft. */
+final class Searches {
+    private enum Aim {
+        BREAK,
+        REACH,
+        DECIDE
+    }
+
+    private Searches() {}
+
+    /** What can be asked, as the fields of a request with a label. */
+    static List<Json> goals(Protocol<?> protocol) {
+        List<Json> goals = new ArrayList<>();
+        for (Claim<?> claim : protocol.spec().claims()) {
+            boolean reach = claim.kind() == Claim.Kind.REACHABLE;
+            goals.add(goal(reach ? "reach" : "break", claim.name(), (reach ? "reaches " : "breaks ") + claim.name()));
+        }
+        protocol.spec().terminations().forEach(good -> goals.add(goal("break", good.name(), "breaks " + good.name())));
+        goals.add(goal("break", Violation.DEFINEDNESS, "throws an exception"));
+        goals.add(goal("decide", "", "lets all decide"));
+        return goals;
+    }
+
+    private static Json goal(String aim, String claim, String label) {
+        return Json.of("aim", aim).and("claim", claim).and("label", label);
+    }
+
+    static Done find(Loaded loaded, Form form) {
+        Goal goal = switch (form.choice("aim", Aim.class)) {
+            case BREAK -> new Goal.Break(form.text("claim"));
+            case REACH -> new Goal.Reach(form.text("claim"));
+            case DECIDE -> new Goal.AllDecide();
+        };
+        int at = form.number("at", 0, loaded.draft().rounds().size());
+        Continuation answer = Continuations.find(loaded.protocol(), loaded.schedule(at), goal);
+        List<Draft> runs = answer instanceof Continuation.Found found
+                ? List.of(Loaded.draft(loaded.protocol(), found.trace().schedule()))
+                : List.of();
+        return new Done(
+                Json.of("text", answer.text())
+                        .and("label", form.text("label"))
+                        .and("found", !runs.isEmpty())
+                        .toString(),
+                runs);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.earshot.cli.ui.worker;
+
+import dev.earshot.cli.options.ClassPath;
+import dev.earshot.cli.options.ParameterOption;
+import dev.earshot.cli.options.Protocols;
+import dev.earshot.cli.ui.worker.Wire.Done;
+import dev.earshot.cli.verify.SourceFolders;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.diagnosis.Diagnosis;
+import dev.earshot.verifier.store.ProofStore;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies an algorithm as {@code earshot verify} does, with the same caches. */
+final class Verdicts {
+    private static final int CASES = 2000;
+
+    private final Path directory;
+    /** Kept from one verification to the next, as it remembers what it has read. */
+    private @Nullable ProofStore store;
+
+    Verdicts(Path directory) {
+        this.directory = directory;
+    }
+
+    /** The field {@code run} of a claim is the place of its run among the drafts. */
+    Done of(ClassPath classes, Form form) {
+        Class<?> type = Protocols.findProvable(form.text("protocol"), classes);
+        Protocol<?> protocol = Protocols.make(type, new ParameterOption().forSomeGroup(type));
+        if (store == null) {
+            store = ProofStore.in(Path.of(form.text("caches"), "results"));
+        }
+        Report report = new Verifier(
+                        Options.seeded(0).validating(CASES), Progress.none(), SourceFolders.reader(directory), store)
+                .verify(protocol);
+        List<Draft> runs = new ArrayList<>();
+        List<Json> claims = new ArrayList<>();
+        for (Report.ClaimReport claim : report.claims()) {
+            Verdict verdict = claim.verdict();
+            Json row = Json.of("name", claim.name())
+                    .and("kind", claim.kind())
+                    .and("strength", verdict.strength())
+                    .and("holdsIf", claim.holdsIf())
+                    .and("diagnosis", verdict.diagnosis().map(Diagnosis::lines).orElse(List.of()))
+                    .and("holds", verdict instanceof Verdict.Proved || verdict instanceof Verdict.Witnessed);
+            Trace run = null;
+            if (verdict instanceof Verdict.Refuted refuted) {
+                run = refuted.trace();
+                row.and("broken", true);
+            } else if (verdict instanceof Verdict.NotInductive step) {
+                run = step.step();
+                row.and("hint", step.hint());
+            } else if (verdict instanceof Verdict.Witnessed witnessed) {
+                run = witnessed.trace();
+            } else if (verdict instanceof Verdict.Unknown unknown) {
+                row.and("hint", (unknown.why() + "\n" + unknown.hint()).strip());
+            } else if (verdict instanceof Verdict.Vacuous vacuous) {
+                row.and("hint", vacuous.why());
+            }
+            if (run != null && run.schedule().n() <= Draft.PROCESSES) {
+                row.and("run", runs.size());
+                runs.add(Loaded.draft(protocol, run.schedule()));
+            }
+            claims.add(row);
+        }
+        List<String> refusals =
+                report.refusals().stream().map(Report.Refusal::text).toList();
+        return new Done(Json.of("claims", claims).and("refusals", refusals).toString(), runs);
+    }
+}

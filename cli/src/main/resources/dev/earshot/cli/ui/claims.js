@@ -1,0 +1,94 @@
+// What is claimed: its truth along the run, searches from a step, and the verdicts of verify.
+import { cancel, goTo, open, search, set, showFound, state, verify } from './store.js';
+import { action, choice, isOutside, panel, pid, stepName, tags } from './parts.js';
+
+const { code, details, div, li, p, pre, span, strong, summary, ul } = tags;
+
+const MARKS = { true: '✓', false: '✗', threw: '!', not_asked: '·' };
+const WORDS = { true: 'true', false: 'false', threw: 'threw', not_asked: 'does not apply' };
+
+function strip(view, truth) {
+  return div({ class: 'strip', 'aria-hidden': true }, truth.strip.map((status, index) => {
+    const step = view.window.first + index;
+    const notYet = truth.kind === 'reachable' && status === 'false';
+    return span({
+      class: `${notYet ? 'not_asked' : status} ${step === view.at ? 'here' : ''}`,
+      title: `${stepName(view, step)}: ${WORDS[status]}`, onClick: () => goTo(step),
+    }, notYet ? '–' : MARKS[status]);
+  }));
+}
+
+function why(truth) {
+  const { parts = [], source } = state.explained[`:${truth.name}`] ?? {};
+  const line = (place, text) => p({ class: 'source' }, span({ class: 'muted' }, place), text && code(text));
+  const bound = (part) => Object.entries(part.bindings).map(([name, value]) => `${name} = ${value}`).join(', ');
+  return div({ class: 'why' },
+    parts.map((part) => [
+      p(code({ class: 'conjunct' }, part.text), bound(part) ? ` is false for ${bound(part)}` : ' is false'),
+      part.source && part.place !== truth.place && line(part.place, part.source)]),
+    p(truth.detail || (truth.witnesses.length ? `false of ${truth.witnesses.map(pid).join(', ')}` : 'false here')),
+    line(truth.place, source));
+}
+
+function row(view, truth) {
+  const here = truth.strip[view.at - view.window.first];
+  const event = truth.broken ? 'breaks' : 'reached';
+  return li({ key: truth.name, class: truth.broken ? 'broken' : '', 'data-claim': truth.name, 'data-status': here },
+    div({ class: 'line' },
+      span(strong(truth.name), ' ', span({ class: 'muted' }, truth.kind), here && span({ class: 'spoken' }, `: ${WORDS[here]}`)),
+      truth.first >= 0 && action(`${event} ${truth.first ? 'in' : 'at'} ${stepName(view, truth.first)}`,
+        () => goTo(truth.first), { class: `link ${truth.broken ? 'bad' : 'good'}` })),
+    strip(view, truth),
+    truth.witnesses && why(truth));
+}
+
+export function claims(view) {
+  const broken = view.truths?.filter((truth) => truth.broken) ?? [];
+  return view.truths && panel('claims', 'Claims in this run',
+    view.truths.length === 0 && p({ class: 'muted' }, 'The algorithm has no specification.'),
+    p({ class: 'spoken', role: 'status' }, `${stepName(view, view.at)}; broken in this run: ${broken.map((truth) => truth.name).join(', ') || 'nothing'}`),
+    isOutside(view) && p({ class: 'bad' }, 'The run leaves what is assumed. A claim that breaks from there on is not refuted.'),
+    ul({ class: 'rows' }, [...broken, ...view.truths.filter((truth) => !truth.broken)].map((truth) => row(view, truth))));
+}
+
+export function searching(view) {
+  const { running, subject, outcome } = state.search;
+  const index = Math.min(state.goal, view.goals.length - 1);
+  const said = running ? 'searching…' : outcome.text ?? outcome.error;
+  return panel('search', `Find a run from ${stepName(view, view.at)} that…`,
+    div({ class: 'line' },
+      choice('Goal', index, view.goals.map((goal, i) => [i, goal.label]), (goal) => set({ goal: Number(goal) })),
+      running ? action('Cancel', cancel) : action('Find', () => search(view.goals[index]), { class: 'primary' })),
+    p({ role: 'status' }, said && [span({ class: 'muted' }, `${subject}: `), said, ' ',
+      outcome.found && action('Open it', showFound, { class: 'link' })]));
+}
+
+function verdict(job, claim) {
+  const style = claim.holds ? 'good' : claim.broken ? 'bad' : 'open';
+  const text = `${{ good: '✓', bad: '✗', open: '?' }[style]} ${claim.strength}`;
+  const advice = [...claim.diagnosis, claim.hint].filter(Boolean).join('\n');
+  const show = () => open('verdict', { job, run: claim.run, name: `verify ${claim.name}` });
+  return li({ key: claim.name, 'data-verdict': claim.name },
+    div({ class: 'line' }, span(claim.name), claim.run === undefined
+      ? span({ class: style }, text)
+      : action(text, show, { class: `link ${style}`, title: 'Open its run', 'aria-label': `${claim.name}: ${claim.strength}` })),
+    claim.holdsIf && p({ class: 'muted' }, `if: ${claim.holdsIf}`),
+    advice && details(summary('What to do'), pre(advice)));
+}
+
+export function verdicts() {
+  const { id, running, subject, outcome } = state.verification;
+  const isOurs = subject === state.branches.find((branch) => branch.id === state.branch).protocol;
+  const all = (isOurs && outcome.claims) || [];
+  const held = all.filter((claim) => claim.holds);
+  const list = (some) => ul({ class: 'rows' }, some.map((claim) => verdict(id, claim)));
+  return panel('verdicts', 'Verdicts of verify',
+    p({ role: 'status', class: 'muted' }, isOurs && (running ? 'verifying…' : outcome.error)),
+    isOurs && outcome.refusals?.map((refusal) => pre({ class: 'bad' }, refusal)),
+    list(all.filter((claim) => !claim.holds)),
+    held.length > 0 && details(
+      summary({ class: 'good' }, `✓ ${held.length === all.length ? 'all' : `${held.length} of`} ${all.length} proved or reached`,
+        held.some((claim) => claim.holdsIf) && ', some under premises'),
+      list(held)),
+    (!isOurs || outcome.error) && action('Verify', verify));
+}

@@ -1,0 +1,131 @@
+// The frame of the page: branches, files, messages and keys.
+import { render } from './preact.js';
+import { addRounds, ask, edit, goTo, listen, move, onChange, open, save, set, showLibrary, state } from './store.js';
+import { action, choice, stepName, tags } from './parts.js';
+import { claims, searching, verdicts } from './claims.js';
+import { picture } from './picture.js';
+import { round } from './round.js';
+import { setup, states } from './states.js';
+
+const { aside, dialog, div, h1, h2, h3, header, input, label, li, main, nav, p, span, strong, ul } = tags;
+
+const LARGEST_UPLOAD = 20 << 20;
+const current = () => state.branches.find((branch) => branch.id === state.branch);
+const title = (branch) => `${branch.id} ${branch.name}`;
+
+function toolbar() {
+  const branch = current();
+  const formats = [['itf', 'ITF'], ['svg', 'SVG'], ['junit', 'JUnit'], ['html', 'HTML']];
+  return header(
+    h1('Earshot', state.view && span(` ${state.view.name}`)),
+    action('Open…', showLibrary, { title: 'Key: o' }),
+    branch && div({ class: 'group' },
+      action('Undo', () => ask('undo'), { off: !branch.undo, title: 'Key: Ctrl+Z' }),
+      action('Redo', () => ask('redo'), { off: !branch.redo, title: 'Key: Ctrl+Shift+Z' })),
+    span({ class: 'working', 'aria-hidden': true }, 'running the code…'),
+    branch && div({ class: 'group save', role: 'group', 'aria-label': 'Save as' }, span('Save as'),
+      formats.map(([format, text]) => action(text, () => save(format)))));
+}
+
+function branches() {
+  const branch = current();
+  const others = state.branches.filter((each) => each !== branch && each.protocol === branch.protocol);
+  return nav({ 'aria-label': 'Branches' },
+    state.branches.map((each) =>
+      action(title(each), () => ask('view', { branch: each.id }), { key: each.id, class: 'tab', 'aria-current': each === branch })),
+    action('Branch', () => ask('fork'), { title: 'Copy this run into a new branch. Key: b' }),
+    action('Close', () => ask('close'), { title: 'Close this branch, with its history' }),
+    others.length > 0 && choice('Compare with', state.against,
+      [[0, 'Compare with…'], ...others.map((each) => [each.id, `Compare with ${title(each)}`])],
+      (against) => ask('view', { against }).then(() => set({ wide: state.against > 0 }))));
+}
+
+function problem() {
+  const { view } = state;
+  const fault = view?.thrown ?? state.fault;
+  if (!fault) return null;
+  const where = view ? `The run stops ${fault.step ? 'in' : 'at'} ${stepName(view, fault.step)}` : 'This run cannot be loaded';
+  return p({ class: 'problem', id: 'fault' }, strong(`✗ ${where}: `), fault.why, ' ',
+    view && view.at !== fault.step && action('Go there', () => goTo(fault.step)));
+}
+
+async function upload({ target }) {
+  const [file] = target.files;
+  if (file?.size > LARGEST_UPLOAD) set({ error: `${file.name} has more than 20 MiB; open it with earshot ui FILE` });
+  else if (file) await open('upload', { name: file.name, text: await file.text() });
+  target.value = '';
+}
+
+function library({ runs, folder, protocols }) {
+  const list = (names, choose) => ul({ class: 'names' }, names.map((name) => li(action(name, () => choose(name)))));
+  const create = (protocol) => open('create', { protocol });
+  const ref = (element) => { if (element && !element.open) element.showModal(); };
+  return dialog({ ref, onClose: () => set({ library: null }), 'aria-labelledby': 'library' },
+    h2({ id: 'library' }, 'Open a run'),
+    state.error && p({ class: 'problem', role: 'alert' }, state.error),
+    h3(`Kept runs in ${folder}`),
+    runs.length ? list(runs, (name) => open('open', { name })) : p({ class: 'muted' }, 'None yet. verify, explore, sample, simulate and run keep theirs here.'),
+    p(label('Another file: ', input({ type: 'file', accept: '.json', onChange: upload }))),
+    protocols.own.length > 0 && [h3('A new run of your algorithm'), list(protocols.own, create)],
+    h3('A new run from the catalogue'), list(protocols.catalogue, create),
+    p(action('Cancel', () => document.querySelector('dialog').close())));
+}
+
+function page() {
+  const { view } = state;
+  const error = state.lost ? 'the server does not answer; reload the page, or start earshot ui again and open its new address' : state.error;
+  return div({ id: 'page', 'aria-busy': state.pending > 0 },
+    toolbar(),
+    current() && branches(),
+    problem(),
+    view ? main({ class: `${state.wide ? 'wide' : ''} ${view.n > 9 ? 'many' : ''}` },
+      div({ class: 'run' }, picture(view)),
+      aside({ 'aria-label': 'This step' }, view.at === 0 ? setup(view) : round(view), searching(view), states(view)),
+      !state.wide && aside({ 'aria-label': 'Claims' }, verdicts(), claims(view)))
+      : main({ class: 'empty' }, state.ready && p('Choose an algorithm or a kept run. ', action('Open…', showLibrary))),
+    div({ class: 'toasts' },
+      div({ role: 'alert' }, error && !state.library && p({ id: 'error', class: 'problem' }, `✗ ${error} `,
+        !state.lost && action('Dismiss', () => set({ error: '' })))),
+      div({ role: 'status' }, state.note && p({ id: 'note' }, `${state.note} `, action('Dismiss', () => set({ note: '' }))))),
+    state.library && library(state.library));
+}
+
+const KEYS = {
+  j: () => move(1),
+  k: () => move(-1),
+  ArrowRight: () => move(1),
+  ArrowLeft: () => move(-1),
+  g: () => goTo(0),
+  G: () => goTo(state.view.rounds),
+  n: () => addRounds(1),
+  a: () => state.view.at > 0 && edit('all'),
+  m: () => document.querySelector('.matrix [tabindex="0"]')?.focus(),
+  b: () => ask('fork'),
+  w: () => set({ wide: !state.wide }),
+  o: showLibrary,
+};
+
+function pressed(event) {
+  if (event.defaultPrevented || state.library || event.target.matches('input:not([type=checkbox]), select')) return;
+  const scrolls = event.target.matches('.sheet, .scroll') && event.target.scrollWidth > event.target.clientWidth;
+  if (scrolls && event.key.startsWith('Arrow')) return;
+  const command = event.ctrlKey || event.metaKey;
+  if (command && state.branch && ['z', 'y'].includes(event.key.toLowerCase())) {
+    ask(event.key.toLowerCase() === 'y' || event.shiftKey ? 'redo' : 'undo');
+  } else if (!command && !event.altKey && KEYS[event.key] && (state.view || event.key === 'o')) {
+    KEYS[event.key]();
+  } else {
+    return;
+  }
+  event.preventDefault();
+}
+
+onChange(() => {
+  render(page(), document.body);
+  document.title = `${state.view ? `${state.view.name} – ` : ''}Earshot workbench`;
+});
+document.body.replaceChildren();
+document.addEventListener('keydown', pressed);
+await ask('view', Object.fromEntries(new URLSearchParams(location.hash.slice(1))));
+if (!state.branch) showLibrary();
+listen();

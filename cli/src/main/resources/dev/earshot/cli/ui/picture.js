@@ -1,0 +1,103 @@
+// The diagram, which the server draws, with the controls that move through it.
+import { addRounds, ask, edit, goTo, move, set, state } from './store.js';
+import { action, field, stepName, tags } from './parts.js';
+
+const { caption, div, h3, input, p, span, table, tbody, td, th, thead, tr } = tags;
+
+function clicked({ target }) {
+  const step = target.closest('[data-step]');
+  const pair = target.closest('[data-from]');
+  if (pair) edit('hear', { at: step.dataset.step, from: pair.dataset.from, to: pair.dataset.to });
+  else if (step) goTo(Number(step.dataset.step));
+}
+
+const drawn = new WeakMap();
+
+function diagram(svg, at, attributes) {
+  const ref = (element) => queueMicrotask(() => {
+    const before = element && drawn.get(element);
+    if (!element || (before?.svg === svg && before.at === at)) return;
+    drawn.set(element, { svg, at });
+    element.querySelector('.current')?.classList.remove('current');
+    if (before?.svg !== svg) insert(element, svg);
+    const step = element.querySelector(`[data-step="${at}"]`);
+    step?.classList.add('current');
+    reveal(step);
+  });
+  return div({ ...attributes, ref });
+}
+
+/** The only markup that is not built here: the server has escaped its texts. Unchanged rounds keep their layout. */
+function insert(element, svg) {
+  const fresh = Object.assign(document.createElement('template'), { innerHTML: svg }).content.firstElementChild;
+  const old = element.firstElementChild;
+  if (old?.getAttribute('viewBox') === fresh.getAttribute('viewBox') && old.children.length === fresh.children.length) {
+    old.ariaLabel = fresh.ariaLabel;
+    [...fresh.children].forEach((part, i) => part.isEqualNode(old.children[i]) || old.children[i].replaceWith(part));
+  } else {
+    fit(fresh);
+    element.replaceChildren(fresh);
+  }
+}
+
+/** The diagram fills its column, as far as its text stays legible. */
+function fit(svg) {
+  const width = Number(svg.getAttribute('width'));
+  Object.assign(svg.style, { width: '100%', height: 'auto', minWidth: `${0.8 * width}px`, maxWidth: `${1.3 * width}px` });
+}
+
+/** Scrolls the diagram alone, and only up or down. */
+function reveal(step) {
+  const sheet = step?.closest('.sheet');
+  if (!sheet) return;
+  const [inner, outer] = [step.getBoundingClientRect(), sheet.getBoundingClientRect()];
+  sheet.scrollTop += Math.min(inner.top - outer.top - 8, Math.max(0, inner.bottom - outer.bottom + 24));
+}
+
+function stepper(view) {
+  const jump = (text) => ask('view', { at: /^\d+$/.test(text.trim()) ? Math.max(0, Math.min(text - view.offset, view.rounds)) : text });
+  return div({ class: 'bar', role: 'group', 'aria-label': 'Steps' },
+    action('⇤', () => goTo(0), { off: view.at === 0, 'aria-label': 'Start', title: 'Key: g' }),
+    action('←', () => move(-1), { off: view.at === 0, 'aria-label': 'Previous round', title: 'Key: k or ←' }),
+    action('→', () => move(1), { off: view.at === view.rounds, 'aria-label': 'Next round', title: 'Key: j or →' }),
+    action('⇥', () => goTo(view.rounds), { off: view.at === view.rounds, 'aria-label': 'End', title: 'Key: G' }),
+    span('round ', field('Round', view.offset + view.at, jump, { size: 3 }), ` of ${view.offset + view.rounds}`),
+    view.rounds > view.window?.last - view.window?.first && input({
+      type: 'range', 'aria-label': 'Position in the run', min: 0, max: view.rounds, value: view.at,
+      onChange: ({ target }) => goTo(Number(target.value)),
+    }),
+    div({ class: 'group' },
+      action('+ Round', () => addRounds(1), { title: 'Add a round in which all hear all. Key: n' }),
+      view.phase > 1 && action('+ Phase', () => addRounds(view.phase)),
+      action('+ 10', () => addRounds(10), { 'aria-label': 'Add 10 rounds' }),
+      action('Wide', () => set({ wide: !state.wide }), { 'aria-pressed': state.wide, title: 'Hide the claims. Key: w' })));
+}
+
+function comparison(view) {
+  const { rows, count } = view.comparison;
+  if (count === 0) return p({ id: 'comparison' }, 'The two runs are the same.');
+  return div({ id: 'comparison', tabindex: 0 }, table({ class: 'values' },
+    caption(count > rows.length ? `The first ${rows.length} of ${count} differences` : `Differences: ${count}`),
+    thead(tr(['In', 'What', `Branch ${state.branch}`, `Branch ${state.against}`].map((text) => th({ scope: 'col' }, text)))),
+    tbody(rows.map((row) => tr({ class: row.step === view.at ? 'here' : '' },
+      td(action(stepName(view, row.step), () => goTo(row.step), { class: 'link', tabindex: -1 })),
+      th({ scope: 'row' }, row.what), td(row.one), td(row.other))))));
+}
+
+export function picture(view) {
+  if (!view.diagram) return stepper(view);
+  const { first, last } = view.window;
+  const compared = Boolean(view.comparison);
+  return [
+    stepper(view),
+    div({ class: 'sheet', key: 'sheet', tabindex: 0, role: 'group', 'aria-label': 'Space-time diagram' },
+      first > 0 && action('↑ Earlier rounds', () => goTo(first), { class: 'more' }),
+      div({ class: 'diagrams' },
+        div(compared && h3(`Branch ${state.branch}`), diagram(view.diagram, view.at, { id: 'diagram', onClick: clicked })),
+        compared && div(h3(`Branch ${state.against}`), diagram(view.otherDiagram, view.at, { id: 'other' }))),
+      last < view.executed
+        ? action('↓ Later rounds', () => goTo(last + 1), { class: 'more' })
+        : p({ class: 'muted' }, `Click ${view.n > 9 ? '' : 'an arrow, or '}a cell of the matrix, to lose or deliver a message.`)),
+    compared && comparison(view),
+  ];
+}

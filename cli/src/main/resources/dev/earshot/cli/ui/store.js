@@ -1,0 +1,124 @@
+// What the page knows, and how it asks the server. Nothing about a run is computed here.
+import { stepName } from './parts.js';
+
+export const state = {
+  branches: [], branch: 0, against: 0, view: null, fault: null, loads: 0, // the server's last answer
+  search: { outcome: {} }, verification: { outcome: {} },
+  explained: {}, library: null, error: '', note: '', pending: 0, lost: false, ready: false,
+  wide: false, onward: false, pair: 0, process: 0, second: null, predicate: '', goal: 0, awaited: null, // choices in the page
+};
+
+let draw = () => {};
+export const onChange = (listener) => { draw = listener; };
+
+export function set(changes) {
+  Object.assign(state, changes);
+  draw();
+}
+
+async function post(route, fields = {}) {
+  const given = Object.entries(fields).filter(([, value]) => value !== undefined);
+  const response = await fetch(route, { method: 'POST', body: new URLSearchParams(given) }).catch(() => {
+    throw new Error('the server does not answer');
+  });
+  const answer = await response.json();
+  if (!response.ok) throw new Error(answer.error);
+  return answer;
+}
+
+let queue = Promise.resolve();
+
+/** Requests go one at a time, so that each applies to the result of the one before. */
+function inTurn(work) {
+  set({ pending: state.pending + 1 });
+  queue = queue.then(work)
+    .catch((error) => { state.error = error.message; })
+    .then(() => set({ pending: state.pending - 1, ready: true }));
+  return queue;
+}
+
+const place = () => ({ branch: state.branch, against: state.against, at: state.view?.at ?? 0 });
+
+/** Asks for something that ends in a new view. The fields may be a function, to be called when it is their turn. */
+export function ask(route, fields = {}) {
+  return inTurn(async () => {
+    const answer = await post(route, { ...place(), ...(typeof fields === 'function' ? fields() : fields) });
+    Object.assign(state, { view: null, fault: null, branch: 0, against: 0, error: '', explained: {} }, answer);
+    history.replaceState(null, '', `#branch=${state.branch}&at=${state.view?.at ?? 0}`);
+    explainSoon();
+  });
+}
+
+export const edit = (kind, fields = {}) => ask('edit', { edit: kind, ...fields });
+export const goTo = (at) => ask('view', { at: Math.max(0, at) });
+export const move = (steps) => ask('view', () => ({ at: Math.max(0, (state.view?.at ?? 0) + steps) }));
+export const addRounds = (count) => ask('edit', () => ({ edit: 'add', count, then: state.view.rounds + 1 }));
+
+export async function open(route, fields) {
+  await ask(route, { against: 0, ...fields });
+  if (!state.error) set({ library: null });
+}
+
+export const showLibrary = () => inTurn(async () => { state.library = await post('library'); });
+export const verify = () => inTurn(() => post('verify', place()));
+export const cancel = () => post('cancel').catch((error) => set({ error: error.message }));
+
+export const search = (goal) => inTurn(async () => {
+  const subject = `from ${stepName(state.view, state.view.at)} of branch ${state.branch}, ${goal.label}`;
+  state.awaited = (await post('search', { ...place(), ...goal, subject })).id;
+  openFound();
+});
+
+export const showFound = () => open('found', { job: state.search.id, name: state.search.outcome.label });
+
+/** Only the tab that asked opens the run. */
+function openFound() {
+  if (state.search.id !== state.awaited || !state.search.outcome.found) return;
+  state.awaited = null;
+  showFound();
+}
+
+export const save = (format) => inTurn(async () => {
+  const { name, text } = await post('export', { ...place(), format });
+  const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(new Blob([text])), download: name });
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  Object.assign(state, { note: `saved as ${name}`, error: '' });
+});
+
+let explaining;
+
+/** False conjuncts come after the view, so that they do not delay an edit. */
+function explainSoon() {
+  clearTimeout(explaining);
+  const view = state.view;
+  explaining = setTimeout(async () => {
+    for (const { name } of view?.truths?.filter((truth) => truth.witnesses) ?? []) {
+      if (state.view !== view) return;
+      const explanation = await post('explain', { ...place(), claim: name }).catch(() => ({ parts: [] }));
+      if (state.view === view) set({ explained: { ...state.explained, [`:${name}`]: explanation } });
+    }
+  }, 200);
+}
+
+/** Follows searches, verdicts and changes of class files, until the server is gone. */
+export async function listen() {
+  let seen;
+  let loads = state.loads;
+  for (let failures = 0; failures < 3;) {
+    try {
+      const status = await post('status', { seen });
+      [seen, failures] = [status.version, 0];
+      set({ search: status.search, verification: status.verification, lost: false });
+      if (status.loads !== loads) {
+        loads = status.loads;
+        ask('view').then(() => set({ note: 'class files have changed; the run was executed again' }));
+      }
+      openFound();
+    } catch {
+      [seen, failures] = [undefined, failures + 1];
+      set({ lost: true });
+      await new Promise((resume) => setTimeout(resume, 2000));
+    }
+  }
+}
