@@ -1,0 +1,170 @@
+package dev.earshot.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** The page, in a real browser. */
+@Tag("slow")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class WorkbenchPageTest {
+    private static Browser browser;
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void start(@TempDir Path shared) throws IOException {
+        browser = new Browser(shared);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    private Served shown(String... args) {
+        Served served = new Served(folder, args);
+        browser.open(served.address());
+        browser.idle();
+        return served;
+    }
+
+    private static String status(String claim) {
+        return browser.find("[data-claim='" + claim + "']").getDomAttribute("data-status");
+    }
+
+    /** Clicks the head of an arrow. */
+    private static void arrow(int round, int from, int to) {
+        browser.click("#diagram [data-step='" + round + "'] [data-from='" + from + "'][data-to='" + to
+                + "'] > :not(title, .line, .hit)");
+    }
+
+    @Test
+    void the_tutorial_s_run_is_built_by_hand_saved_replayed_and_compiled() throws Exception {
+        Tutorial.compiled(folder, "MajorityVote");
+        try (Served served = shown("MajorityVote", "--classpath", "classes", "--no-verify")) {
+            browser.click("[aria-label=Start]");
+            browser.type("Input of p0", "1");
+            browser.type("Input of p1", "0");
+            browser.type("Input of p2", "1");
+            arrow(1, 2, 0);
+            browser.click("[aria-label='p2 → p1: 1, delivered']");
+            browser.press("+ Round");
+            assertThat(status("agreement")).isEqualTo("true");
+            browser.choose("Process to cut off", "p2");
+            browser.press("Cut off");
+            assertThat(status("agreement")).isEqualTo("false");
+
+            assertThat(browser.text("[data-claim=agreement] .conjunct")).contains("decision");
+            assertThat(browser.text("[data-claim=agreement] .why"))
+                    .contains("p0", "p2", "MajorityVote.java:52", "Consensus.claim(spec, p -> p.x);");
+            Path itf = browser.saved("ITF", "MajorityVote.itf.json");
+            Ran replay = Ran.in(folder, "replay", itf.toString(), "--classpath", "classes");
+            assertThat(replay.out()).contains("REFUTED  MajorityVote.agreement", "rounds=2 same=true");
+            assertThat(replay.exit()).isEqualTo(1);
+            Path test = browser.saved("JUnit", "MajorityVoteRunTest.java");
+            assertThat(test).content().contains("this_run_breaks_agreement", "heard(0, 1), heard(0, 1), heard(2)");
+            assertThat(browser.saved("SVG", "MajorityVote.svg")).content().contains("<svg", "agreement");
+            Path page = browser.saved("HTML", "MajorityVote.html");
+
+            browser.press("Branch");
+            browser.press("All hear all");
+            browser.choose("Compare with", "Compare with 1 MajorityVote");
+            assertThat(browser.text("#comparison")).contains("round 2 p2 hears {0,1,2} {2}", "agreement true false");
+            browser.press("Undo");
+            assertThat(browser.text("#comparison")).isEqualTo("The two runs are the same.");
+            browser.press("Redo");
+            browser.choose("Compare with", "Compare with…");
+            assertThat(status("agreement")).isEqualTo("true");
+            assertThat(browser.script(
+                            "return performance.getEntriesByType('resource').map(it => it.name).filter(it => !it.startsWith('"
+                                    + served.address() + "')).join()"))
+                    .isEqualTo("");
+            assertThat(browser.errors()).isEmpty();
+            browser.open(page.toUri().toString());
+            assertThat(browser.text("body")).contains("MajorityVote", "agreement");
+            // last, since new class files make the workbench load again
+            WorkbenchTest.passes(folder, test);
+        }
+    }
+
+    @Test
+    void the_keyboard_edits_and_searches_and_values_stay_text() throws IOException {
+        Javac.compiled(
+                folder,
+                "tutorial.MajorityVote",
+                Files.readString(Repository.root().resolve("docs/tutorial/tutorial/MajorityVote.java"))
+                        .replace("Integer", "String")
+                        .replace("one decides", "<img src=x> decides"));
+        try (Served served = shown("--classpath", "classes", "--no-verify")) {
+            assertThat(served.post("view", "").get("branches")).isEmpty();
+            browser.press("tutorial.MajorityVote");
+            browser.keys("g");
+            browser.type("Input of p0", "\"<img src=y>\"");
+            browser.keys(Keys.ESCAPE, "j", "m", Keys.ARROW_DOWN, Keys.SPACE);
+            assertThat(browser.focused().getDomAttribute("aria-label")).isEqualTo("p0 → p1: <img src=y>, lost");
+            assertThat(browser.text("#diagram")).contains("<img src=y>");
+            assertThat(browser.text("#claims")).contains("<img src=x> decides before another");
+            assertThat(browser.script("return document.querySelectorAll('img, image').length"))
+                    .isEqualTo(0L);
+            browser.keys("n", "n", "k");
+            assertThat(browser.text("#step h2")).isEqualTo("Round 2 · Vote");
+            assertThat(browser.errors()).isEmpty();
+
+            browser.keys("g");
+            browser.type("n", "many");
+            assertThat(browser.text("#error")).contains("n is 'many'; give a whole number from 1 to 64");
+            assertThat(browser.find("[aria-label=n]").getDomProperty("value")).isEqualTo("3");
+
+            browser.type("Input of p2", "v1");
+            browser.choose("Goal", "breaks agreement");
+            browser.keys(Keys.TAB, Keys.ENTER);
+            browser.find("[data-claim=agreement][data-status=false]");
+            assertThat(browser.text("nav [aria-current=true]")).isEqualTo("2 breaks agreement");
+            assertThat(browser.text("#step h2")).isEqualTo("Round 2 · Vote");
+        }
+    }
+
+    @Test
+    void a_missing_invariant_is_seen_in_its_state_and_proved_after_compiling() throws IOException {
+        Tutorial.compiled(folder, "TwoThirdsVote", "(?s)spec\\.invariant\\(.*?;|spec\\.termination\\(.*?;", "");
+        Path next = folder.resolve("next");
+        Tutorial.compiled(next, "TwoThirdsVote", "(?s)spec\\.termination\\(.*?;", "");
+        try (Served served = shown("TwoThirdsVote", "--classpath", "classes")) {
+            assertThat(browser.text("[data-verdict=agreement] button")).contains("NOT INDUCTIVE");
+            browser.click("[data-verdict=agreement] button");
+            assertThat(browser.text("#invariants"))
+                    .contains("It satisfies: values are inputs; validity", "missing invariant");
+            browser.type("x of p0", "999");
+            assertThat(browser.text("#invariants")).contains("It breaks: values are inputs");
+            browser.press("Undo");
+
+            try (Stream<Path> files = Files.list(next.resolve("classes/tutorial"))) {
+                for (Path file : files.toList()) {
+                    Files.move(
+                            file,
+                            folder.resolve("classes/tutorial").resolve(file.getFileName()),
+                            StandardCopyOption.ATOMIC_MOVE);
+                }
+            }
+
+            browser.find("//*[@id='invariants']/p[contains(., 'It breaks: a decision has two thirds behind it')]");
+            browser.find("//*[@id='verdicts']//summary[contains(., '✓ all')]");
+            assertThat(served.post("status", "").get("loads").asInt()).isPositive();
+        }
+    }
+}
