@@ -53,6 +53,9 @@ final class BoundAnalysis {
     /** Those of which only the type is known. */
     private final Set<Side> givenUp = new HashSet<>();
 
+    /** Those that are taken to stay in the range of the initial values, with that bound. */
+    private final Map<Side, Affine> confined = new HashMap<>();
+
     /** @param integers cells of the state, with all that their values depend on */
     BoundAnalysis(Arithmetic arithmetic, Policy policy, List<Cell> integers) {
         TransitionSystem system = arithmetic.system();
@@ -63,15 +66,15 @@ final class BoundAnalysis {
             cells.put(new Side(cell.function(), -1), cell);
             cells.put(new Side(cell.function(), 1), cell);
         }
-        written.add(written(integers, system.initial().updates()));
-        system.rounds().forEach(round -> written.add(written(integers, round.updates())));
+        written.add(writes(integers, system.initial().updates()));
+        system.rounds().forEach(round -> written.add(writes(integers, round.updates())));
         int phases = LEAST_PHASES + Math.min(integers.size(), LONGEST_CHAIN);
         for (Map<Side, Affine> rising = run(phases); !givenUp.containsAll(rising.keySet()); rising = run(phases)) {
-            rising.forEach(this::widen);
+            rising.forEach(policy == Policy.CONFINED ? (side, rise) -> confine(side) : this::widen);
         }
     }
 
-    private static Map<Function, Written> written(List<Cell> integers, List<Layout.Update> updates) {
+    private static Map<Function, Written> writes(List<Cell> integers, List<Layout.Update> updates) {
         Map<Function, Written> written = new HashMap<>();
         for (Cell cell : integers) {
             written.put(
@@ -110,12 +113,8 @@ final class BoundAnalysis {
         Map<Side, Estimate> after = new LinkedHashMap<>();
         Estimator estimator = estimator(round);
         for (Side side : cells.keySet()) {
-            Written cell = written.get(round + 1).get(side.function());
-            if (cell != null && !cell.exists().equals(Literal.FALSE)) {
-                estimator
-                        .where(cell.exists(), cell.value(), side.sign(), List.of())
-                        .ifPresent(estimate -> after.put(side, estimate.map(form -> stored(side, round, form))));
-            }
+            written(estimator, round, side)
+                    .ifPresent(estimate -> after.put(side, estimate.map(form -> stored(side, round, form))));
         }
         Map<Side, Estimate> next = bounds.get((round + 1) % rounds);
         after.forEach((side, estimate) -> {
@@ -131,8 +130,18 @@ final class BoundAnalysis {
         });
     }
 
+    private Optional<Estimate> written(Estimator estimator, int round, Side side) {
+        return Optional.ofNullable(written.get(round + 1).get(side.function()))
+                .filter(cell -> !cell.exists().equals(Literal.FALSE))
+                .flatMap(cell -> estimator.where(cell.exists(), cell.value(), side.sign(), List.of()));
+    }
+
     /** A bound on what a round writes, as one on the state at the start of the next. */
     private Affine stored(Side side, int round, Affine bound) {
+        Affine pinned = confined.get(side);
+        if (pinned != null) {
+            return pinned;
+        }
         Affine form = coarse.contains(side) ? arithmetic.symbols().inPhaseOnly(bound) : bound;
         form = form.with(Affine.PHASE, form.factor(Affine.PHASE).max(rates.getOrDefault(side, BigInteger.ZERO)));
         return round == rounds - 1 ? form.inNextPhase() : form;
@@ -157,6 +166,21 @@ final class BoundAnalysis {
             BigInteger rate =
                     at(0, side).map(it -> it.form().factor(Affine.PHASE)).orElse(BigInteger.ZERO);
             rates.put(side, rate.add(rise.factor(Affine.CONSTANT).max(BigInteger.ZERO)));
+        }
+    }
+
+    /** Averages and other weighted sums stay between their operands, which bounds on each operand do not show. */
+    private void confine(Side side) {
+        Optional<Affine> initial = cells.keySet().stream()
+                .filter(other -> other.sign() == side.sign())
+                .flatMap(
+                        other -> written(estimator(Arithmetic.INIT), Arithmetic.INIT, other)
+                                .filter(bound -> !isOfType(other, bound))
+                                .stream())
+                .map(Estimate::form)
+                .reduce(Affine::max);
+        if (initial.isEmpty() || confined.put(side, initial.get()) != null) {
+            givenUp.add(side);
         }
     }
 

@@ -26,14 +26,16 @@ import java.util.stream.Stream;
  * the term has no value, since it reads a part that no state has.
  */
 final class Estimator {
-    /** How the conditions on a path are used. */
+    /** How a bound is guessed where there is more than one way. */
     enum Policy {
         /** A test against a constant gives the bound, even before a number has grown to it. */
         GUARDED,
         /** The smallest bound is taken, so that a number that grows is bounded by the phase. */
         GROWING,
         /** As {@link #GUARDED}, and as if no message were altered. */
-        TRUSTING
+        TRUSTING,
+        /** As {@link #GUARDED}, and as if numbers that seem to grow stayed in the range of the initial ones. */
+        CONFINED
     }
 
     private record Question(Term atom, int sign, List<Fact> facts, boolean usesStated) {}

@@ -10,8 +10,10 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * That a sum is at least 0.
@@ -19,6 +21,9 @@ import java.util.Optional;
  * @param provided another sum that must be known to be at least 0 for this to hold
  */
 record Fact(Sum nonNegative, Optional<Sum> provided) {
+    /** Conditions share their parts, so one that is nested deeper than this may have exponentially many. */
+    private static final int DEEPEST = 6;
+
     private Fact(Sum nonNegative) {
         this(nonNegative, Optional.empty());
     }
@@ -29,8 +34,12 @@ record Fact(Sum nonNegative, Optional<Sum> provided) {
      * @param processes those for which universal quantifiers are instantiated, outermost first
      */
     static List<Fact> of(Term condition, List<? extends Term> processes) {
+        return of(condition, processes, 0);
+    }
+
+    private static List<Fact> of(Term condition, List<? extends Term> processes, int depth) {
         List<Fact> facts = new ArrayList<>();
-        collect(condition, processes, facts);
+        collect(condition, processes, depth, facts);
         return facts;
     }
 
@@ -45,17 +54,29 @@ record Fact(Sum nonNegative, Optional<Sum> provided) {
                 new Fact(remainder, Optional.of(dividend)));
     }
 
-    private static void collect(Term condition, List<? extends Term> processes, List<Fact> facts) {
+    private static void collect(Term condition, List<? extends Term> processes, int depth, List<Fact> facts) {
+        if (depth > DEEPEST) {
+            return;
+        }
         if (condition instanceof Bind all && all.is(Binder.FOR_ALL)) {
             int count = all.variables().size();
             if (count <= processes.size() && all.variables().stream().allMatch(it -> it.sort() == Sort.PID)) {
-                collect(Rewriting.instantiate(all, processes), processes.subList(count, processes.size()), facts);
+                collect(
+                        Rewriting.instantiate(all, processes),
+                        processes.subList(count, processes.size()),
+                        depth,
+                        facts);
             }
         } else if (condition instanceof Apply all && all.is(Operator.AND)) {
-            all.arguments().forEach(part -> collect(part, processes, facts));
+            all.arguments().forEach(part -> collect(part, processes, depth + 1, facts));
+        } else if (condition instanceof Apply any && any.is(Operator.OR)) {
+            any.arguments().stream()
+                    .map(part -> of(part, processes, depth + 1))
+                    .reduce(Fact::common)
+                    .ifPresent(facts::addAll);
         } else if (condition instanceof Apply not && not.is(Operator.NOT) && not.argument(0) instanceof Apply negated) {
             if (negated.is(Operator.OR)) {
-                negated.arguments().forEach(part -> collect(Terms.not(part), processes, facts));
+                negated.arguments().forEach(part -> collect(Terms.not(part), processes, depth + 1, facts));
             } else if (compares(negated, Operator.EQ)) {
                 // who has not reached the end of a range is one step away from it
                 for (Sum gap : List.of(gap(negated), gap(negated).times(-1))) {
@@ -64,14 +85,54 @@ record Fact(Sum nonNegative, Optional<Sum> provided) {
             }
         } else if (condition instanceof Apply comparison) {
             if (compares(comparison, Operator.LE)) {
-                facts.add(new Fact(gap(comparison)));
+                add(gap(comparison), facts);
             } else if (compares(comparison, Operator.LT)) {
-                facts.add(new Fact(gap(comparison).plus(-1)));
+                add(gap(comparison).plus(-1), facts);
             } else if (compares(comparison, Operator.EQ)) {
-                facts.add(new Fact(gap(comparison)));
-                facts.add(new Fact(gap(comparison).times(-1)));
+                add(gap(comparison), facts);
+                add(gap(comparison).times(-1), facts);
             }
         }
+    }
+
+    /** Adds that a sum is at least 0, and what that says in both cases of an absolute value or the like. */
+    private static void add(Sum sum, List<Fact> facts) {
+        facts.add(new Fact(sum));
+        for (Term atom : sum.factors().keySet()) {
+            if (atom instanceof Apply choice && choice.is(Operator.ITE) && isPlain(choice.argument(0))) {
+                Term condition = choice.argument(0);
+                facts.addAll(common(
+                        inCase(condition, sum, choice, choice.argument(1)),
+                        inCase(Terms.not(condition), sum, choice, choice.argument(2))));
+            }
+        }
+    }
+
+    /** Whether a condition has no choice in it, so that taking it apart does not branch further. */
+    private static boolean isPlain(Term condition) {
+        return !Rewriting.contains(condition, part -> part instanceof Apply apply && apply.is(Operator.ITE));
+    }
+
+    private static List<Fact> inCase(Term condition, Sum sum, Term choice, Term chosen) {
+        List<Fact> facts = of(condition, List.of());
+        facts.add(new Fact(sum.plus(Sum.of(chosen).minus(Sum.of(choice)).times(sum.factor(choice)))));
+        return facts;
+    }
+
+    /** What follows from either list: of two facts that differ in their constants only, the weaker. */
+    private static List<Fact> common(List<Fact> some, List<Fact> others) {
+        Set<Fact> common = new LinkedHashSet<>();
+        for (Fact one : some) {
+            for (Fact other : others) {
+                Sum difference = one.nonNegative.minus(other.nonNegative);
+                if (one.provided.isEmpty()
+                        && other.provided.isEmpty()
+                        && difference.factors().isEmpty()) {
+                    common.add(difference.constant().signum() > 0 ? one : other);
+                }
+            }
+        }
+        return new ArrayList<>(common);
     }
 
     private static boolean compares(Apply term, Operator operator) {

@@ -74,7 +74,11 @@ final class Guesses {
         BoundAnalysis analysis = new BoundAnalysis(arithmetic, policy, integers);
         List<Guess> guesses = new ArrayList<>();
         for (Side side : analysis.sides()) {
-            bound(arithmetic, analysis, policy, side).ifPresent(guesses::add);
+            try {
+                bound(arithmetic, analysis, policy, side).ifPresent(guesses::add);
+            } catch (ArithmeticException e) {
+                // a bound whose numbers do not fit a long cannot be stated
+            }
         }
         return guesses;
     }

@@ -511,6 +511,63 @@ final class Counters {
         }
     }
 
+    /** Approximate agreement on inputs that are near 0. */
+    static final class Midpoint extends OneRound {
+        int x;
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        int message() {
+            return x;
+        }
+
+        @Override
+        void receive(Mailbox<Integer> in) {
+            if (!in.isEmpty()) {
+                x = in.min() + (in.max() - in.min()) / 2;
+            }
+        }
+
+        static final class Claims implements Specification<Midpoint> {
+            @Override
+            public void specify(Spec<Midpoint> spec) {
+                spec.given("near 0", g -> g.forAll(p -> Math.abs((long) p.x) <= 100));
+            }
+        }
+    }
+
+    static final class Overshooting extends OneRound {
+        int x;
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        int message() {
+            return x;
+        }
+
+        @Override
+        void receive(Mailbox<Integer> in) {
+            if (!in.isEmpty()) {
+                x = in.max() + (in.max() - in.min()) / 2;
+            }
+        }
+
+        static final class Claims implements Specification<Overshooting> {
+            @Override
+            public void specify(Spec<Overshooting> spec) {
+                spec.given("0 or 2", g -> g.forAll(p -> p.x == 0 || p.x == 2));
+            }
+        }
+    }
+
     /** Spends credits, without a floor. */
     static class Credits extends OneRound {
         int credits = 10;

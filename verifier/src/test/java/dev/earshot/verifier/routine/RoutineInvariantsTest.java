@@ -81,6 +81,7 @@ class RoutineInvariantsTest {
                 arguments(Counters.Turns.class, List.of("slot <= 6")),
                 arguments(Counters.Pacemaker.class, List.of("view <= phase")),
                 arguments(Counters.SecondLargest.class, List.of("view <= phase")),
+                arguments(Counters.Midpoint.class, List.of("-100 <= x <= 100")),
                 arguments(Counters.Credits.class, List.of("-phase + 10 <= credits")));
     }
 
@@ -134,6 +135,7 @@ class RoutineInvariantsTest {
                         Counters.Gullible.class,
                         "view may hold a number from an altered message, which is any of its type",
                         "in.where("),
+                arguments(Counters.Overshooting.class, "x" + fast, "Math.min"),
                 arguments(Counters.EvenAndOddBeyond.class, "the result" + withPhase, "compute it in long"),
                 arguments(Counters.DearCredits.class, "credits may fall by up to 5" + phases, "credits > -LIMIT"));
     }
