@@ -72,6 +72,26 @@ public record Options(
                 quick);
     }
 
+    /**
+     * These options with larger budgets for proofs.
+     *
+     * @throws IllegalArgumentException unless the factor is from 1 to 100
+     */
+    public Options withEffortTimes(int factor) {
+        return new Options(
+                proving.times(factor),
+                running,
+                runningInAll,
+                runningTogether,
+                largestRun,
+                phases,
+                validationCases,
+                validationSeed,
+                states,
+                threads,
+                quick);
+    }
+
     /** These options in quick mode, which looks for mistakes and proves nothing. */
     public Options quickly() {
         return new Options(

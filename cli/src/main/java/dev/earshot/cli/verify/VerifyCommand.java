@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -123,6 +124,14 @@ public final class VerifyCommand implements Command {
     int seed;
 
     @Option(
+            names = "--effort",
+            paramLabel = "FACTOR",
+            defaultValue = "1",
+            converter = OptionValues.Positive.class,
+            description = "Multiply the solver's budget for each proof, by up to 100 (default: 1).")
+    int effort;
+
+    @Option(
             names = "--stability",
             paramLabel = "SEEDS",
             converter = OptionValues.Positive.class,
@@ -132,9 +141,8 @@ public final class VerifyCommand implements Command {
 
     @Option(
             names = "--no-cache",
-            description =
-                    "Prove everything anew. Otherwise what was proved before, of the same code by the same prover, is taken"
-                            + " from ~/.cache/earshot, or from below $XDG_CACHE_HOME.")
+            description = "Verify everything anew. Otherwise proofs and checks whose inputs have not changed are taken"
+                    + " from ~/.cache/earshot, or from below $XDG_CACHE_HOME.")
     boolean noCache;
 
     @Option(
@@ -153,6 +161,13 @@ public final class VerifyCommand implements Command {
 
     @Mixin
     Help help;
+
+    private Optional<ProofStore> given = Optional.empty();
+
+    /** Takes results from this store, which outlives the command, instead of reading them from files again. */
+    public void use(ProofStore store) {
+        given = Optional.of(store);
+    }
 
     @Override
     public Exit run(Console console) throws InterruptedException {
@@ -232,8 +247,8 @@ public final class VerifyCommand implements Command {
 
     private List<Report> verified(Console console, List<Protocol<?>> protocols, KeptRuns runs, Decided decided)
             throws InterruptedException {
-        Options usual = Options.seeded(seed).validating(cases);
-        ProofStore store = noCache ? ProofStore.none() : store(console);
+        Options usual = options(seed);
+        ProofStore store = noCache ? ProofStore.none() : given.orElseGet(() -> store(console));
         List<Report> reports = new ArrayList<>();
         for (Protocol<?> protocol : protocols) {
             Report report = seeds == null
@@ -278,6 +293,14 @@ public final class VerifyCommand implements Command {
         }
     }
 
+    private Options options(int solverSeed) {
+        try {
+            return Options.seeded(solverSeed).validating(cases).withEffortTimes(effort);
+        } catch (IllegalArgumentException e) {
+            throw new InputException("--effort: " + e.getMessage());
+        }
+    }
+
     /** The cache of the command line. */
     public static ProofStore store(Console console) {
         return ProofStore.in(console.caches().resolve("results"));
@@ -288,9 +311,7 @@ public final class VerifyCommand implements Command {
         Map<Integer, Report> bySeed = new LinkedHashMap<>();
         for (int i = 0; i < seeds; i++) {
             int next = (int) ((seed + (long) i) % Integer.MAX_VALUE);
-            bySeed.put(
-                    next,
-                    verified(console, protocol, Options.seeded(next).validating(cases), ProofStore.none(), decided));
+            bySeed.put(next, verified(console, protocol, options(next), ProofStore.none(), decided));
         }
         (isReadByPeople() ? console.out() : console.err())
                 .print(StabilityText.of(protocol.name(), seeds, Stability.of(bySeed)) + "\n");
