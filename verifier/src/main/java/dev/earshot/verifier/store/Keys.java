@@ -7,9 +7,11 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.transition.RoundRelation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class Keys {
     private final Fingerprint fingerprint = new Fingerprint();
     private final Predicate<Object> ignored;
+    /** A round is among the inputs of most tasks, and shares no variable with the others. */
+    private final IdentityHashMap<RoundRelation, Optional<String>> rounds = new IdentityHashMap<>();
 
     /** @param ignored the inputs that do not count; none, except where a test plants a fault */
     Keys(Predicate<Object> ignored) {
@@ -35,13 +39,17 @@ final class Keys {
 
     /** The key as 64 hexadecimal digits; empty if an input cannot be identified. */
     synchronized Optional<String> of(List<?> inputs) {
-        Text text = new Text();
         try {
-            text.add(inputs);
+            return hash(inputs);
         } catch (StackOverflowError e) {
             // a term of thousands of nested branches
             return Optional.empty();
         }
+    }
+
+    private Optional<String> hash(List<?> inputs) {
+        Text text = new Text();
+        text.add(inputs);
         return text.isComplete ? Optional.of(KeptText.hash(text.words.toString())) : Optional.empty();
     }
 
@@ -59,7 +67,14 @@ final class Keys {
             } else if (input instanceof String text) {
                 // UTF-8 has no bytes for half of a surrogate pair
                 words.append('"').append(text.length()).append(':');
-                text.chars().forEach(c -> words.append(Character.isSurrogate((char) c) ? "\\" + c : (char) c));
+                for (int i = 0; i < text.length(); i++) {
+                    char c = text.charAt(i);
+                    if (Character.isSurrogate(c) || c == '\\') {
+                        words.append('\\').append((int) c).append(';');
+                    } else {
+                        words.append(c);
+                    }
+                }
             } else if (input instanceof Integer || input instanceof Long || input instanceof Boolean) {
                 words.append('#').append(input).append(';');
             } else if (input instanceof Term term) {
@@ -72,8 +87,7 @@ final class Keys {
             } else if (input instanceof Function it) {
                 parts("function", List.of(it.name(), it.parameters(), it.result(), it.role()));
             } else if (input instanceof ReachableCode.Digest code) {
-                isComplete &= code.hash().isPresent();
-                parts("code", code.hash().stream().toList());
+                hashed("code", code.hash());
             } else if (input instanceof List<?> list) {
                 // the callers of an operation are positions too
                 parts(
@@ -94,11 +108,18 @@ final class Keys {
                 parts(constant.getDeclaringClass().getName(), List.of(constant.name()));
             } else if (input instanceof Class<?> type) {
                 parts("class", List.of(type.getName()));
+            } else if (input instanceof RoundRelation round) {
+                hashed("round", rounds.computeIfAbsent(round, any -> hash(RecordText.components(round))));
             } else if (input instanceof Record record) {
                 parts(record.getClass().getName(), RecordText.components(record));
             } else {
                 isComplete = false;
             }
+        }
+
+        private void hashed(String kind, Optional<String> hash) {
+            isComplete &= hash.isPresent();
+            parts(kind, hash.stream().toList());
         }
 
         private void parts(String kind, List<?> parts) {

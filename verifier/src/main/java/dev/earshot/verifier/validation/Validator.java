@@ -5,6 +5,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -188,6 +189,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         TransitionSystem last = forms.get(forms.size() - 1).system();
         boolean hasNull = forms.size() > 1
                 && !(last.presence().isEmpty() && last.variables().equals(read.variables()));
+        World.Common repaired = common(last);
+        World.Common any = common(read);
         // the rounds divide the cases among them
         int step = round.isPresent() ? read.rounds().size() : 1;
         for (int i = 0; i < cases && !cancelled.getAsBoolean(); i++) {
@@ -199,19 +202,21 @@ public final class Validator<P extends RoundProcess<?, ?>> {
                     group,
                     forms.size(),
                     "seed " + number,
-                    () -> new World(common(last), new SplittableRandom(number), round, large, isLookedAt));
+                    () -> new World(repaired, new SplittableRandom(number), round, large, isLookedAt));
             if (hasNull && random % WITH_NULL == 1) {
                 compare(
                         group,
                         1,
                         "seed " + number + " with any null",
-                        () -> new World(common(read), new SplittableRandom(~number), round, false, true));
+                        () -> new World(any, new SplittableRandom(~number), round, false, true));
             }
         }
     }
 
     private World.Common common(TransitionSystem drawn) {
-        return new World.Common(drawn, forms.get(0).system().variables(), aims);
+        // only claims look at the initial state, and at one after the round that the round has not made
+        List<Tense> moments = scope == Scope.ROUND ? List.of(Tense.NOW) : List.of(Tense.values());
+        return World.Common.of(drawn, forms.get(0).system().variables(), aims, moments);
     }
 
     /**
@@ -223,6 +228,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      */
     public void run(Structure structure, int round) {
         DeepStack.call(() -> {
+            World.Common common = common(forms.get(0).system());
             for (int i = 0; i <= VARIANTS; i++) {
                 long number = seed + given++;
                 double changed = i == 0 ? 0 : CHANGED;
@@ -230,12 +236,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
                         List.of(this),
                         1,
                         "a case made for a branch, seed " + number,
-                        () -> new World(
-                                common(forms.get(0).system()),
-                                new SplittableRandom(number),
-                                structure,
-                                round,
-                                changed));
+                        () -> new World(common, new SplittableRandom(number), structure, round, changed));
             }
             return null;
         });

@@ -7,6 +7,7 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
@@ -20,12 +21,14 @@ import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -50,7 +53,7 @@ final class World implements JavaValues.Filling {
     /** By moment, process and state variable. */
     final Map<Tense, Object[][]> states = new LinkedHashMap<>();
 
-    private final List<StateVariable> written;
+    private final Common common;
     private final Drawing drawing;
     private final Optional<Structure> given;
     private final double changed;
@@ -72,8 +75,28 @@ final class World implements JavaValues.Filling {
      *
      * @param system the form whose states are drawn
      * @param written its variables as they were read, with every flag for null, so that a structure serves both forms
+     * @param moments those of which states are drawn
+     * @param constrained by invariant about null, the places of the variables that it speaks of
      */
-    record Common(TransitionSystem system, List<StateVariable> written, Aims aims) {}
+    record Common(
+            TransitionSystem system,
+            List<StateVariable> written,
+            Aims aims,
+            List<Tense> moments,
+            List<List<Integer>> constrained) {
+        static Common of(TransitionSystem system, List<StateVariable> written, Aims aims, List<Tense> moments) {
+            List<List<Integer>> constrained = new ArrayList<>();
+            for (StatedClaim fact : system.presence()) {
+                Set<Function> mentioned = Rewriting.functions(fact.at().get(0).formula());
+                constrained.add(IntStream.range(0, system.variables().size())
+                        .filter(i -> !Collections.disjoint(
+                                mentioned, system.variables().get(i).functions()))
+                        .boxed()
+                        .toList());
+            }
+            return new Common(system, written, aims, moments, constrained);
+        }
+    }
 
     /**
      * A random case.
@@ -113,7 +136,7 @@ final class World implements JavaValues.Filling {
         this.changed = changed;
         this.isLookedAt = isLookedAt;
         this.system = common.system();
-        this.written = common.written();
+        this.common = common;
         this.random = random;
         this.given = given;
         this.index = index;
@@ -135,7 +158,7 @@ final class World implements JavaValues.Filling {
         this.otherCoordinator = random.nextInt(n);
         this.heardOf = known(Vocabulary.HEARD) ? givenHearing() : hearing();
         this.alive = known(Vocabulary.ALIVE) ? givenSet(Vocabulary.ALIVE) : subset(random.nextDouble());
-        for (Tense moment : Tense.values()) {
+        for (Tense moment : common.moments()) {
             states.put(moment, states(moment));
         }
         coordinate();
@@ -391,7 +414,7 @@ final class World implements JavaValues.Filling {
     private void repair() {
         for (Object[][] state : states.values()) {
             for (Object[] fields : state) {
-                if (!system.presence().stream().allMatch(fact -> holds(fact, fields))) {
+                if (!holdInvariants(fields)) {
                     setReferences(fields);
                 }
             }
@@ -408,7 +431,7 @@ final class World implements JavaValues.Filling {
                 rejected = e;
             }
         }
-        if (rejected != null && !system.presence().stream().allMatch(fact -> holds(fact, fields))) {
+        if (rejected != null && !holdInvariants(fields)) {
             throw rejected;
         }
     }
@@ -439,16 +462,21 @@ final class World implements JavaValues.Filling {
         return object;
     }
 
-    /** Whether the invariant, which speaks of one process, holds of a process with these fields. */
-    private boolean holds(StatedClaim fact, Object[] fields) {
-        Structure.Builder alone = Structure.of(1);
-        for (int i = 0; i < fields.length; i++) {
-            Layout layout = system.variables().get(i).layout();
-            if (!(layout instanceof Layout.Members)) {
-                JavaValues.write(layout, fields[i], 0, Tense.NOW, this, alone);
+    /** Whether the invariants, each of which speaks of one process, hold of a process with these fields. */
+    private boolean holdInvariants(Object[] fields) {
+        for (int fact = 0; fact < system.presence().size(); fact++) {
+            Structure.Builder alone = Structure.of(1);
+            for (int i : common.constrained().get(fact)) {
+                Layout layout = system.variables().get(i).layout();
+                if (!(layout instanceof Layout.Members)) {
+                    JavaValues.write(layout, fields[i], 0, Tense.NOW, this, alone);
+                }
+            }
+            if (!Evaluator.holds(system.presence().get(fact).at().get(0).formula(), alone.build())) {
+                return false;
             }
         }
-        return Evaluator.holds(fact.at().get(0).formula(), alone.build());
+        return true;
     }
 
     /** What the case says: parameters, phase, coordinators, heard-of sets, states. */
@@ -548,7 +576,7 @@ final class World implements JavaValues.Filling {
     private void write(Tense moment, Object[][] state, Structure.Builder builder) {
         for (int p = 0; p < n; p++) {
             for (int i = 0; i < state[p].length; i++) {
-                JavaValues.write(written.get(i).layout(), state[p][i], p, moment, this, builder);
+                JavaValues.write(common.written().get(i).layout(), state[p][i], p, moment, this, builder);
             }
         }
     }
