@@ -19,11 +19,11 @@ import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.validation.JavaValues;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -40,8 +40,8 @@ final class Executions<P extends RoundProcess<?, ?>> {
     /** A first search for runs gets this fraction of the budget. */
     private static final int GLANCE = 20;
 
-    /** After the first run, the other claims get this fraction of the budget. */
-    private static final int AFTER_FIRST = 4;
+    /** Once a claim is broken, searches get this fraction of their budget. */
+    private static final int AFTER_FIRST = 8;
     /** Building a formula is counted as so many units for each round and pair of processes; the solver counts none. */
     private static final int GROUNDING = 2_000;
 
@@ -52,7 +52,8 @@ final class Executions<P extends RoundProcess<?, ?>> {
     private final Counterexamples.Loader<P> loader;
     private final TransitionSystem system;
     private final Runs runs;
-    private final List<String> cuts = new CopyOnWriteArrayList<>();
+    private final List<String> cuts = new ArrayList<>();
+    private boolean hasBroken;
 
     Executions(
             Prover prover,
@@ -73,6 +74,15 @@ final class Executions<P extends RoundProcess<?, ?>> {
     /** For each search that its budget has ended, a sentence that says where. */
     List<String> cuts() {
         return List.copyOf(cuts);
+    }
+
+    /** Notes that a search has broken a claim, so that later searches are brief. */
+    void noteBroken() {
+        hasBroken = true;
+    }
+
+    private long left(long budget) {
+        return hasBroken ? budget / AFTER_FIRST : budget;
     }
 
     private void cut(String what, int n, int rounds) {
@@ -124,8 +134,7 @@ final class Executions<P extends RoundProcess<?, ?>> {
         long effort = 0;
         for (int n = Math.max(smallest, groups.least()); n <= Math.min(last, largest()); n++) {
             for (int rounds = 0; rounds <= longest() && broken.size() < claims.size(); rounds++) {
-                // once a claim is broken, the report has its cause
-                if (effort > (broken.isEmpty() ? budget : budget / AFTER_FIRST)) {
+                if (effort > left(budget)) {
                     if (isLast && broken.isEmpty()) {
                         cut("that breaks a claim", n, rounds);
                     }
@@ -259,7 +268,7 @@ final class Executions<P extends RoundProcess<?, ?>> {
         Optional<Trace> from(int smallest, String what) {
             for (int n = Math.max(smallest, groups.least()); n <= largest(); n++) {
                 for (int rounds = 0; rounds <= longest(); rounds++) {
-                    if (effort > options.runningInAll()) {
+                    if (effort > left(options.runningInAll())) {
                         cut(what, n, rounds);
                         return Optional.empty();
                     }

@@ -15,12 +15,14 @@ import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -65,6 +67,12 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
 
     /** The claims that are proved without the invariants that fail; empty until one of those is known. */
     private Optional<Set<String>> settled = Optional.empty();
+
+    /** The fewest processes in a counterexample to induction, once one is known. */
+    private OptionalInt suspect = OptionalInt.empty();
+
+    /** By stage that is done, how far it has searched. */
+    private final Map<SampledRuns.Stage, String> sampled = new EnumMap<>(SampledRuns.Stage.class);
 
     private final List<String> notes = new ArrayList<>();
 
@@ -127,42 +135,57 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
         return claims.stream().map(StatedClaim::name).collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** Keeps the run, and tells it; the first one is a smallest. */
+    /** Keeps the first run of a claim, and tells it. The report then has its cause, so later searches are brief. */
     private void refute(String name, Trace trace) {
         String claim = name.equals(Violation.DEFINEDNESS) ? Obligations.DEFINEDNESS : name;
         if (broken.putIfAbsent(claim, trace) == null) {
+            runs.noteBroken();
+            executions.noteBroken();
             told.accept(claim, trace);
         }
     }
 
     /** The first stage, which every verification runs: the first phases among few processes. */
     void explore(Set<String> claims) {
-        explore(claims, FIRST);
+        explore(claims, LARGEST_EXPLORED);
     }
 
-    private void explore(Set<String> claims, long multiple) {
-        runs.breaking(claims, least, LARGEST_EXPLORED, multiple * options.states(), this::refute);
+    /** The same up to a group, and returns the largest group that the budget let it enter. */
+    int explore(Set<String> claims, int largest) {
+        int last = Math.min(largest, LARGEST_EXPLORED);
+        runs.breaking(claims, least, last, FIRST * options.states(), this::refute);
+        return Math.min(last, runs.smallestCut().orElse(last));
+    }
+
+    /** The second exploration. In the largest group of the first, sampling and the solver do better. */
+    private void exploreDeeply(Set<String> claims) {
+        int largest = Math.min(LARGEST_EXPLORED, Math.max(least, LARGEST_EXPLORED - 1));
+        runs.breaking(claims, least, largest, DEEP * options.states(), this::refute);
     }
 
     /**
-     * Random runs in larger groups, unless a claim is refuted already.
+     * Random runs in larger groups, unless a claim is refuted already or this stage is done.
      *
      * @param needless asked whether to stop soon
      */
     void sample(SampledRuns.Stage stage, BooleanSupplier needless) {
-        if (!broken.isEmpty() || !affordsSampling() || needless.getAsBoolean()) {
+        if (broken.isEmpty()) {
+            sampleOpen(stage, needless);
+        }
+    }
+
+    private void sampleOpen(SampledRuns.Stage stage, BooleanSupplier needless) {
+        if (sampled.containsKey(stage) || !affordsSampling() || needless.getAsBoolean()) {
             return;
         }
         Set<String> claims = open();
         system.terminations().forEach(chain -> claims.add(chain.name()));
         claims.add(Obligations.DEFINEDNESS);
         claims.removeIf(claim -> !isOpen(claim));
-        SampledRuns.Result result =
-                SampledRuns.search(protocol, claims, stage, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
+        SampledRuns.Result result = SampledRuns.search(
+                protocol, claims, stage, suspect, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
         result.runs().forEach(this::refute);
-        if (broken.isEmpty() && stage == SampledRuns.Stage.THOROUGH) {
-            notes.add(result.searched());
-        }
+        sampled.put(stage, result.searched());
     }
 
     /**
@@ -176,6 +199,7 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
             Map<Obligation, Integer> refuted,
             Function<Set<String>, Set<String>> remainder) {
         Set<String> failing = claims(refuted.keySet(), each -> true);
+        suspect = refuted.values().stream().mapToInt(n -> n).min();
         List<StatedClaim> doubted = open(claim -> failing.contains(claim.name()));
         smallest(refuted, each -> true)
                 .filter(n -> n > EXPLORED_WELL && broken.isEmpty())
@@ -195,7 +219,7 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
             doubtAll(failing, remainder);
         } else {
             // the invariants stand so far, and with them all other claims
-            explore(names(open(claim -> failing.contains(claim.name()))), DEEP);
+            exploreDeeply(names(open(claim -> failing.contains(claim.name()))));
         }
     }
 
@@ -216,7 +240,7 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
             Set<String> all = new HashSet<>(failing);
             all.addAll(broken.keySet());
             settled = Optional.of(remainder.apply(all));
-            explore(open(), DEEP);
+            exploreDeeply(open());
         }
     }
 
@@ -231,6 +255,11 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
         if (!failing.isEmpty() && !lackOnlyProofs(failing, failed)) {
             doubtAll(failing, remainder);
         }
+        // no run shows that a condition is impossible, or not enforced
+        boolean isInDoubt = failed.keySet().stream().anyMatch(each -> each.isFoundation() || each.restsOnInvariants());
+        if (isInDoubt) {
+            sampleOpen(SampledRuns.Stage.BRIEF, () -> false);
+        }
         List<StatedClaim> open = open(claim -> Floor.of(claim, failed).isPresent());
         open.stream()
                 .flatMapToInt(claim -> Floor.of(claim, failed).stream())
@@ -242,10 +271,17 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
                             .findUndefined(smallest)
                             .ifPresent(trace -> refute(Obligations.DEFINEDNESS, trace)));
         }
-        // no run shows that a condition is impossible, or not enforced
-        if (!options.quick()
-                && failed.keySet().stream().anyMatch(each -> each.isFoundation() || each.restsOnInvariants())) {
+        if (isInDoubt && !options.quick()) {
             sample(SampledRuns.Stage.THOROUGH, () -> false);
+        }
+        if (isInDoubt && broken.isEmpty()) {
+            List<String> searched = new ArrayList<>();
+            Optional.ofNullable(sampled.get(SampledRuns.Stage.THOROUGH)).ifPresent(searched::add);
+            searched.addAll(runs.cuts());
+            searched.addAll(executions.cuts());
+            if (!searched.isEmpty()) {
+                notes.add(String.join("; ", searched));
+            }
         }
     }
 
@@ -262,7 +298,7 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
             return false;
         }
         // the solver's integers were bounded, and those of runs are not
-        explore(unproved, DEEP);
+        exploreDeeply(unproved);
         return broken.isEmpty();
     }
 

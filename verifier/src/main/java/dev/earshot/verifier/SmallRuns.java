@@ -125,7 +125,6 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
             }
             // what the code does in every larger group as well, it was seen to do in a smaller one
             among.forEach(told);
-            hasBroken |= !among.isEmpty();
             open.removeAll(among.keySet());
             cut.remove(n);
             if (open.removeAll(undecided)) {
@@ -134,13 +133,18 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** Notes that another search has broken a claim, so that later searches for the others are brief. */
+    /** Notes that a search has broken a claim, so that later searches for the others are brief. */
     void noteBroken() {
         hasBroken = true;
     }
 
     private static long share(long states, List<?> allowed) {
         return Math.max(1, states * INSTANCES / Math.max(INSTANCES, allowed.size()));
+    }
+
+    /** The smallest group whose search for runs that break claims was not finished. */
+    Optional<Integer> smallestCut() {
+        return cut.keySet().stream().findFirst();
     }
 
     /** For each group whose search for runs that break claims was not finished, a sentence that says how far it came. */

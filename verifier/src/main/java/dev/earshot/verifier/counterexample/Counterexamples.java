@@ -16,7 +16,6 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
-import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.formula.MailboxOperator;
@@ -76,12 +75,12 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         try {
             return execute(obligation, decoding, structure);
         } catch (JavaValues.Rejected e) {
-            return new Execution.Undefined("in the counterexample found among " + decoding.n()
-                    + " processes there is a record that its constructor does not make: "
+            return new Execution.Undefined("in the counterexample found among " + group(decoding)
+                    + " there is a record that its constructor does not make: "
                     + e.getCause().getMessage());
         } catch (ArithmeticException e) {
-            return new Execution.Undefined("in the counterexample found among " + decoding.n()
-                    + " processes there is an integer that is none of its Java type");
+            return new Execution.Undefined("in the counterexample found among " + group(decoding)
+                    + " there is an integer that is none of its Java type");
         }
     }
 
@@ -126,8 +125,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         system.parameters().forEach(it -> parameters.put(Vocabulary.fieldOf(it), decoding.parameter(it)));
         if (decoding.phase() >= Limits.ROUNDS / system.rounds().size()
                 || parameters.values().stream().anyMatch(value -> Math.abs((long) value) > Limits.PARAMETER)) {
-            return new Execution.Undefined("the counterexample found among " + decoding.n()
-                    + " processes needs a phase or a parameter that engines do not accept");
+            return new Execution.Undefined("the counterexample found among " + group(decoding)
+                    + " needs a phase or a parameter that engines do not accept");
         }
         Protocol<P> protocol;
         try {
@@ -140,26 +139,16 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         boolean isOfInit = obligation.name().startsWith(Obligations.INIT + " ")
                 && system.initial().defined().stream().anyMatch(each -> isAbout(obligation, each));
         if (obligation.kind() == Kind.IN_RANGE || isOfInit || isWaiting || isAboutCondition(obligation)) {
+            String state = obligation.name().startsWith("given \"")
+                    ? "an initial state"
+                    : "a state that satisfies the invariants";
             return new Execution.Undefined(
-                    isOfInit
-                            ? "it is false for the inputs " + shown(decoding.inputs())
-                            : "it is false in "
-                                    + (obligation.name().startsWith("given \"")
-                                            ? "an initial state"
-                                            : "a state that satisfies the invariants")
-                                    + ", of " + decoding.n()
-                                    + (decoding.n() == 1 ? " process: " : " processes: ")
-                                    + shown(decoding.states(Tense.NOW))
-                                    + (isWaiting
-                                            ? ", which have heard of "
-                                                    + decoding.heardOf(
-                                                            system.rounds().get(obligation.round())) + " so far"
-                                            : ""));
+                    isOfInit ? "it is false for some inputs" : "it is false in " + state + ", of " + group(decoding));
         }
         Optional<Definedness> overflow = overflow(obligation, structure);
         if (overflow.isPresent()) {
-            return new Execution.Undefined("in the counterexample found among " + decoding.n()
-                    + " processes an integer leaves its type, and the code goes on with another one: "
+            return new Execution.Undefined("in the counterexample found among " + group(decoding)
+                    + " an integer leaves its type, and the code goes on with another one: "
                     + overflow.get().where() + " " + overflow.get().what() + " is false");
         }
         boolean initial = obligation.kind() == Kind.INITIAL;
@@ -185,14 +174,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                         .anyMatch(kind -> obligation.name().startsWith(kind + " \""));
     }
 
-    /** The values as text, also if their {@code toString} is the author's and fails. */
-    private static String shown(List<?> values) {
-        try {
-            return values.toString();
-        } catch (RuntimeException | Error e) {
-            Thrown.refuseOfMachine(e);
-            return "values whose toString() threw " + Thrown.text(e);
-        }
+    private static String group(StructureReader decoding) {
+        return decoding.n() + (decoding.n() == 1 ? " process" : " processes");
     }
 
     private static boolean isAbout(Obligation obligation, Definedness operation) {
@@ -235,8 +218,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                 schedule.brokenAssumption(protocol, conditions(obligation, protocol));
             }
         } catch (ProtocolException e) {
-            return new Execution.Undefined("in the counterexample found among " + decoding.n()
-                    + " processes an operation is not defined: " + e.getMessage());
+            return new Execution.Undefined("in the counterexample found among " + group(decoding)
+                    + " an operation is not defined: " + e.getMessage());
         }
         List<List<List<Object>>> states = new ArrayList<>(List.of(values(run)));
         Optional<Violation> violation = Optional.empty();
@@ -258,25 +241,24 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                 violation = goal(obligation, protocol, run);
             }
         } catch (ProtocolException e) {
-            return new Execution.Undefined("in the counterexample found among " + decoding.n()
-                    + " processes it is not defined: " + e.getMessage());
+            return new Execution.Undefined(
+                    "in the counterexample found among " + group(decoding) + " it is not defined: " + e.getMessage());
         }
         if (violation.isPresent() && violation.get().claim().equals(expected(obligation))) {
             return new Execution.Reproduced(new Trace(
                     schedule, protocol.fields().names(), withProtocol(protocol, schedule, states), violation));
         }
         if (violation.isPresent() && violation.get().claim().equals(Violation.DEFINEDNESS)) {
-            return new Execution.Undefined(
-                    "in the counterexample found among " + decoding.n() + " processes an operation is not defined: "
-                            + violation.get().falsePart());
+            return new Execution.Undefined("in the counterexample found among " + group(decoding)
+                    + " an operation is not defined: " + violation.get().falsePart());
         }
         if (differs && chooses(relation)) {
             return new Execution.OnlyWithFreeChoice("in the model " + relation.name()
                     + " picks another of several messages than the code does when it runs");
         }
         if (obligation.kind() == Kind.DEFINED && !isExact(obligation, relation)) {
-            return new Execution.Undefined("in the counterexample found among " + decoding.n()
-                    + " processes an operation is not defined, but the code does not come to it: it leaves a loop or a quantifier before,"
+            return new Execution.Undefined("in the counterexample found among " + group(decoding)
+                    + " an operation is not defined, but the code does not come to it: it leaves a loop or a quantifier before,"
                     + " or assertions are disabled (java -ea enables them)");
         }
         throw new AssertionError("the model that refutes \"" + obligation.name() + "\" of " + protocol.name()

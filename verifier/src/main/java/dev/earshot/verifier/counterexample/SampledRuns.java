@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Searches random runs that break claims, in larger groups and with more rounds than the explorer and the solver cover.
- * The result depends on the protocol, the claims and the stage alone.
+ * The result depends on the protocol, the claims, the stage and the suspect group alone.
  *
  * @param <P> the processes
  * @hidden
@@ -42,6 +43,9 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private static final int LARGEST = 32;
     /** Groups up to this size have some long runs. */
     private static final int SMALL = 5;
+
+    /** The weight of a suspect group; all others together have about as much. */
+    private static final int SUSPECT = 100;
 
     private static final int LEAST_GROUPS = 3;
     /** The budget is spent in so many passes over the groups. */
@@ -64,7 +68,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
      */
     public enum Stage {
         BRIEF(12_000_000),
-        THOROUGH(120_000_000);
+        THOROUGH(100_000_000);
 
         private final long effort;
 
@@ -85,6 +89,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private record Group(int n, Map<String, Integer> parameters) {}
 
     private final Stage stage;
+    private final OptionalInt suspect;
     private final BooleanSupplier cancelled;
     private final SplittableRandom random;
     private final ParameterEdges<P> parameters;
@@ -97,8 +102,10 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private final IntSummaryStatistics sampled = new IntSummaryStatistics();
     private int longest;
 
-    private SampledRuns(Protocol<P> protocol, Set<String> claims, Stage stage, BooleanSupplier cancelled) {
+    private SampledRuns(
+            Protocol<P> protocol, Set<String> claims, Stage stage, OptionalInt suspect, BooleanSupplier cancelled) {
         this.stage = stage;
+        this.suspect = suspect;
         this.cancelled = cancelled;
         this.random = new SplittableRandom(stage.ordinal());
         this.parameters = new ParameterEdges<>(protocol, random);
@@ -112,7 +119,17 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
      */
     public static <P extends RoundProcess<?, ?>> Result search(
             Protocol<P> protocol, Set<String> claims, Stage stage, BooleanSupplier cancelled) {
-        SampledRuns<P> search = new SampledRuns<>(protocol, claims, stage, cancelled);
+        return search(protocol, claims, stage, OptionalInt.empty(), cancelled);
+    }
+
+    /**
+     * The same, with about half of the effort in one group.
+     *
+     * @param suspect the fewest processes in a counterexample to induction, if there is one
+     */
+    public static <P extends RoundProcess<?, ?>> Result search(
+            Protocol<P> protocol, Set<String> claims, Stage stage, OptionalInt suspect, BooleanSupplier cancelled) {
+        SampledRuns<P> search = new SampledRuns<>(protocol, claims, stage, suspect, cancelled);
         if (!claims.isEmpty() && protocol.inputs().isKnown()) {
             search.passes(search.sizes(protocol.isAltered()));
         }
@@ -147,7 +164,11 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     }
 
     /** A round costs more in a larger group; three processes suffice for most faults that take many phases. */
-    private static int weight(int n) {
+    private int weight(int n) {
+        // two processes have few runs, which the explorer covers
+        if (suspect.isPresent() && n == Math.max(3, suspect.getAsInt())) {
+            return SUSPECT;
+        }
         return n == 1 || n > LARGEST_USUAL ? 1 : n == 3 ? 16 : n == 2 ? 3 : 3 + n / 2;
     }
 
@@ -159,7 +180,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
             List<Integer> some = sizes.stream()
                     .filter(n -> n <= LARGEST_USUAL || late || sizes.indexOf(n) < LEAST_GROUPS)
                     .toList();
-            int weights = some.stream().mapToInt(SampledRuns::weight).sum();
+            int weights = some.stream().mapToInt(this::weight).sum();
             long broken = broken();
             for (int n : some) {
                 credit[n] += stage.effort / PASSES * weight(n) / weights;
