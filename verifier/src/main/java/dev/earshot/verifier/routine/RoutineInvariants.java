@@ -72,16 +72,18 @@ public final class RoutineInvariants {
         return routine.with(routine.chosen(prover));
     }
 
-    /** What a report says of the bounds that were added to a system, if there are any. */
+    /** What a report says of the proofs against overflow, if there are any: what they rest on, and what was added. */
     public static List<String> notes(TransitionSystem system) {
         List<String> bounds = system.presence().stream()
                 .filter(Guesses::isBound)
                 .map(claim -> "\"" + claim.name() + "\"")
                 .toList();
-        return bounds.isEmpty()
-                ? List.of()
-                : List.of("verify has found " + String.join(", ", bounds) + " to rule out overflow within the limits"
-                        + " that engines enforce: rounds below 2^30, and n and parameters up to 2^24");
+        if (Obligations.ofOperations(system).stream().noneMatch(each -> each.kind() == Obligation.Kind.IN_RANGE)) {
+            return List.of();
+        }
+        return List.of("overflow is checked within the limits that engines enforce: rounds below 2^30, n and"
+                + " parameters up to 2^24"
+                + (bounds.isEmpty() ? "" : "; verify has found " + String.join(", ", bounds) + " for it"));
     }
 
     /** The system without additions. The choice depends on this, on {@link #guesses} and on the prover's settings. */

@@ -172,7 +172,12 @@ class RoutineInvariantsTest {
         Protocol<Silences> protocol =
                 Protocol.of(Silences::new, spec -> spec.invariant("mine", g -> g.forAll(p -> p.count <= g.phase())));
 
-        assertThat(found(strengthened(protocol))).isEmpty();
+        TransitionSystem system = strengthened(protocol);
+
+        assertThat(found(system)).isEmpty();
+        assertThat(RoutineInvariants.notes(system))
+                .containsExactly("overflow is checked within the limits that engines enforce: rounds below 2^30, n and"
+                        + " parameters up to 2^24");
     }
 
     @Test
