@@ -8,13 +8,6 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.Reader;
-import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -64,52 +57,24 @@ class AdviceTest {
         }
     }
 
-    private static TransitionSystem system(Specification<Counting> claims) {
-        return Reader.create().read(Protocol.of(Counting::new, claims)).system().orElseThrow();
-    }
-
-    private static Obligation obligation(TransitionSystem system, String name) {
-        return Obligations.of(system).stream()
-                .filter(each -> each.name().equals(name))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private static Outcome.Unknown unknown(String... premises) {
-        return new Outcome.Unknown("", "", Optional.empty(), List.of(premises), 0);
-    }
-
     @Test
-    void a_field_of_which_no_invariant_speaks_is_named_and_one_that_does_gives_the_proof() {
-        TransitionSystem silent = system(spec -> spec.invariant("few are shown", g -> g.forAll(p -> p.shown <= g.n())));
-        TransitionSystem told = system(spec -> {
-            spec.invariant("few are shown", g -> g.forAll(p -> p.shown <= g.n()));
+    void an_invariant_that_inference_finds_is_printed_to_paste_and_gives_the_proof() {
+        Specification<Counting> claims = spec -> spec.invariant("few are shown", g -> g.forAll(p -> p.shown <= g.n()));
+
+        Report open = ToyBudget.verifier().verify(Protocol.of(Counting::new, claims));
+        Report shut = ToyBudget.verifier().verify(Protocol.of(Counting::new, spec -> {
+            claims.specify(spec);
             spec.invariant("few are counted", g -> g.forAll(p -> p.counted <= g.n()));
+        }));
+
+        assertThat(open.claims().get(0).verdict()).isInstanceOfSatisfying(Verdict.NotInductive.class, step -> {
+            assertThat(step.hint()).isEqualTo("paste this into specify; with it this obligation is proved");
+            assertThat(step.diagnosis().orElseThrow().paste())
+                    .singleElement()
+                    .asString()
+                    .contains("p.counted <= g.n()");
         });
-        Prover prover = new Prover(Settings.USUAL);
-        Obligation open = obligation(silent, "Show keeps: few are shown");
-        Obligation shut = obligation(told, "Show keeps: few are shown");
-
-        assertThat(new Advice(silent).missing(open))
-                .isEqualTo("it depends on counted, of which no invariant says anything (earshot infer looks for one)");
-        assertThat(prover.prove(open.alternatives().get(0))).isInstanceOf(Outcome.Refuted.class);
-        assertThat(new Advice(told).missing(shut)).isEmpty();
-        assertThat(prover.prove(shut.alternatives().get(0))).isInstanceOf(Outcome.Proved.class);
-    }
-
-    @Test
-    void the_round_that_fails_the_parts_of_the_claim_and_the_invariants_that_are_needed_are_told() {
-        TransitionSystem system = system(spec -> {
-            spec.invariant("few are shown", g -> g.forAll(p -> 0 <= p.shown && p.shown <= g.n()));
-            spec.invariant("few are counted", g -> g.forAll(p -> p.counted <= g.n()));
-        });
-        Obligation open = obligation(system, "Show keeps: few are shown");
-
-        assertThat(new Advice(system).toTry(open, unknown("there are processes", "few are counted")))
-                .isEqualTo(
-                        "it is Show that is not proved to keep it: say more of the states in which that round starts,"
-                                + " by an invariant .after(Count.class); it says 2 things at once: as claims of their own they tell"
-                                + " which of them fails; small groups need no other invariants for it than \"few are counted\"");
-        assertThat(new Advice(system).toTry(open, unknown())).endsWith("small groups need no other invariant for it");
+        assertThat(shut.exitCode()).isZero();
+        assertThat(shut.claims()).allMatch(claim -> claim.verdict().diagnosis().isEmpty());
     }
 }

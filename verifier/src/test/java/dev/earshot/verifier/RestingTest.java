@@ -207,27 +207,9 @@ class RestingTest {
         assertThat(report.claims().get(0).verdict())
                 .isInstanceOfSatisfying(
                         Verdict.Unknown.class,
-                        unknown -> assertThat(unknown.why())
-                                .endsWith(
-                                        "; it depends on who is alive, of whom no invariant says anything: an invariant is"
-                                                + " missing such as g -> g.forAll(p -> g.count(q -> !g.alive(q)) <= p.f), where f is"
-                                                + " how many may crash"));
-    }
-
-    @Test
-    void of_what_is_not_inductive_as_no_invariant_speaks_of_who_is_alive_that_is_said() {
-        Report report =
-                verified(spec -> spec.property("those alive are busy", g -> g.forAll(p -> !g.alive(p) || p.busy > 0)));
-
-        assertThat(claim(report, "those alive are busy").obligations().get(0).verdict())
-                .isInstanceOfSatisfying(
-                        Verdict.NotInductive.class,
-                        step -> assertThat(step.hint())
-                                .isEqualTo(
-                                        "it speaks of who is alive, of whom no invariant says anything: an invariant is missing of"
-                                                + " what those that are alive have in common, or of how many are not, such as"
-                                                + " g -> g.forAll(p -> g.count(q -> !g.alive(q)) <= p.f); it depends on busy, of"
-                                                + " which no invariant says anything (earshot infer looks for one)"));
+                        unknown -> assertThat(unknown.hint())
+                                .isEqualTo("state how many may have crashed, as an invariant such as"
+                                        + " g -> g.forAll(p -> g.count(q -> !g.alive(q)) <= p.f)"));
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -34,13 +35,19 @@ public final class Adviser {
     /**
      * An adviser with a fresh budget.
      *
-     * @param inference gives the statements of invariants that close all counterexamples; asked at most once
+     * @param invalid the names of the obligations for which inference may be asked
+     * @param inference gives the statements of invariants with which all of these are proved; asked at most once
      */
-    public Adviser(Protocol<?> protocol, Session session, Settings settings, Supplier<List<String>> inference) {
+    public Adviser(
+            Protocol<?> protocol,
+            Session session,
+            Settings settings,
+            Set<String> invalid,
+            Supplier<List<String>> inference) {
         this.session = session;
         this.system = session.system();
         this.trials = new Trials(settings, session.groups().allowed(), session::isCancelled);
-        this.falseObligations = new FalseObligations(protocol, trials, inference);
+        this.falseObligations = new FalseObligations(protocol, trials, invalid, inference);
     }
 
     /** Whether the author's {@code using} removes premises of the obligation. */

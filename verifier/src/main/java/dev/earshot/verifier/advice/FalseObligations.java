@@ -33,14 +33,16 @@ final class FalseObligations {
 
     private final Protocol<?> protocol;
     private final Trials trials;
+    private final Set<String> invalid;
     private final Supplier<List<String>> inference;
 
     private @Nullable List<String> inferred;
     /** The claim whose advice shows what was inferred. */
     private String pastedAt = "";
 
-    /** @param inference gives the statements of invariants that close all counterexamples; none if it finds none */
-    FalseObligations(Protocol<?> protocol, Trials trials, Supplier<List<String>> inference) {
+    /** @param inference gives the statements of invariants with which the invalid obligations are proved, or none */
+    FalseObligations(Protocol<?> protocol, Trials trials, Set<String> invalid, Supplier<List<String>> inference) {
+        this.invalid = invalid;
         this.protocol = protocol;
         this.trials = trials;
         this.inference = inference;
@@ -128,8 +130,9 @@ final class FalseObligations {
                     .of(Cause.CLAIM, example);
         }
         Optional<Ties.Tie> tie = Ties.deciding(open.sequent(), open.round(), model, trials);
-        Step next = new Restated(open, model, trials)
-                .step()
+        // what was inferred for an earlier claim closes this one too, so there is nothing else to do
+        Step next = (inferred == null ? Optional.<Step>empty() : inferred(open))
+                .or(() -> new Restated(open, model, trials).step())
                 .or(() -> inferred(open))
                 .or(() -> tie.map(it -> untied(open, it, step.isPresent())))
                 .orElseGet(() -> excluded(open, step));
@@ -143,6 +146,9 @@ final class FalseObligations {
     }
 
     private Optional<Step> inferred(Open open) {
+        if (!invalid.contains(open.obligation().name())) {
+            return Optional.empty();
+        }
         if (inferred == null) {
             inferred = inference.get();
             pastedAt = open.obligation().claim();

@@ -99,7 +99,9 @@ final class Restated {
                         "the first state violates the property " + quoted(claim.name())
                                 + ", and no proof may assume a property",
                         "state " + quoted(claim.name()) + " with spec.invariant instead of spec.property; then "
-                                + (claim.name().equals(open.name()) ? "it is" : "it and this obligation are")
+                                + (claim.name().equals(open.name())
+                                        ? "its obligations are"
+                                        : "it and this obligation are")
                                 + " proved"))
                 : Optional.empty();
     }

@@ -1,0 +1,277 @@
+package dev.earshot.verifier.guidance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.ToyBudget;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.diagnosis.Diagnosis;
+import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
+import dev.earshot.verifier.diagnosis.Example;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An open verdict shows a state, the likelier cause and one step, and whoever takes that step gets further. */
+@Tag("slow")
+class DiagnosisTest {
+    /** Adopts the latest vote and counts the votes; in the next round it shows the count. */
+    static final class Adopt extends RoundProcess<Boolean, Integer> {
+        record Vote(int x, int ts) {}
+
+        int x;
+        int ts;
+        int counted;
+        int shown;
+        boolean alone;
+
+        @Override
+        protected void init(Boolean input) {
+            x = input ? 1 : 0;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Take(), new Show());
+        }
+
+        @Override
+        protected Optional<Integer> output() {
+            return Optional.empty();
+        }
+
+        final class Take extends Round<Vote> {
+            @Override
+            public void send(Outbox<Vote> out) {
+                out.broadcast(new Vote(x, ts));
+            }
+
+            @Override
+            public void update(Mailbox<Vote> in) {
+                counted = in.size();
+                if (!in.isEmpty()) {
+                    x = in.maxBy(Vote::ts).x();
+                }
+            }
+        }
+
+        final class Show extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(alone);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                shown = counted;
+                alone = in.isEmpty();
+            }
+        }
+    }
+
+    private static Report adopt(Specification<Adopt> claims) {
+        return ToyBudget.verifier().verify(Protocol.of(Adopt::new, claims));
+    }
+
+    private static Report withoutInference(Specification<Adopt> claims) {
+        return new Verifier(ToyBudget.options().quickly(), Progress.none(), Reader.create())
+                .verify(Protocol.of(Adopt::new, claims));
+    }
+
+    private static Report poll(Specification<Poll> claims) {
+        return ToyBudget.verifier().verify(Protocol.of(Poll::new, claims));
+    }
+
+    private static Verdict verdict(Report report, String claim) {
+        return report.claims().stream()
+                .filter(each -> each.name().equals(claim))
+                .findFirst()
+                .orElseThrow()
+                .verdict();
+    }
+
+    private static Diagnosis diagnosis(Verdict verdict) {
+        return verdict.diagnosis().orElseThrow();
+    }
+
+    private static String next(Verdict verdict) {
+        return verdict instanceof Verdict.Unknown unknown ? unknown.hint() : ((Verdict.NotInductive) verdict).hint();
+    }
+
+    private static void fewShown(Spec<Adopt> spec) {
+        spec.invariant("few shown", g -> g.forAll(p -> p.shown <= g.n()));
+    }
+
+    @Test
+    void only_the_fields_on_which_the_violation_depends_are_named() {
+        Verdict verdict = verdict(withoutInference(DiagnosisTest::fewShown), "few shown");
+
+        assertThat(verdict).isInstanceOf(Verdict.NotInductive.class);
+        assertThat(diagnosis(verdict).cause()).isEqualTo(Cause.CLAIM);
+        assertThat(next(verdict))
+                .isEqualTo("state an invariant .after(Adopt.Take.class) that excludes the first state: the violation"
+                        + " depends on counted, and no premise about that state mentions counted");
+    }
+
+    @Test
+    void who_is_alive_is_named_like_a_field() {
+        Verdict verdict = verdict(
+                withoutInference(spec ->
+                        spec.invariant("few shown", g -> g.forAll(p -> !g.alive(p) || p.shown <= g.n()))),
+                "few shown");
+
+        assertThat(next(verdict)).contains("depends on counted and who is alive");
+    }
+
+    @Test
+    void a_property_that_should_be_an_invariant_is_named() {
+        Verdict verdict = verdict(
+                adopt(spec -> {
+                    fewShown(spec);
+                    spec.property("few counted", g -> g.forAll(p -> p.counted <= g.n()));
+                }),
+                "few shown");
+
+        assertThat(next(verdict))
+                .isEqualTo("state \"few counted\" with spec.invariant instead of spec.property; then it and this"
+                        + " obligation are proved");
+    }
+
+    @Test
+    void an_invariant_that_is_stated_after_too_few_rounds_is_named() {
+        Verdict verdict = verdict(
+                adopt(spec -> {
+                    fewShown(spec);
+                    spec.invariant("few counted", g -> g.forAll(p -> p.counted <= g.n()))
+                            .after(Adopt.Show.class);
+                }),
+                "few shown");
+
+        assertThat(next(verdict))
+                .isEqualTo("add Adopt.Take.class to the after(…) of \"few counted\"; with that, it and this obligation"
+                        + " are proved");
+    }
+
+    @Test
+    void a_claim_of_an_earlier_good_round_that_is_not_repeated_is_named() {
+        Verdict verdict = verdict(
+                adopt(spec -> spec.termination("shown")
+                        .when(PerRound.complete())
+                        .then("all counted", g -> g.forAll(p -> p.counted == g.n()))
+                        .then("all shown", g -> g.forAll(p -> p.shown == g.n()))
+                        .when(PerRound.complete())
+                        .then("counted again", g -> g.forAll(p -> p.counted == g.n()))
+                        .then("still counted", g -> g.forAll(p -> p.counted > 0))
+                        .then("still shown", g -> g.forAll(p -> p.shown == g.n()))),
+                "shown");
+
+        assertThat(next(verdict))
+                .isEqualTo(
+                        "repeat \"all shown\" in each then(…) up to \"still counted\"; with it, this round is proved");
+    }
+
+    @Test
+    void too_few_premises_are_no_counterexample_to_induction_and_the_missing_one_is_named() {
+        Verdict verdict = verdict(
+                adopt(spec -> {
+                    fewShown(spec);
+                    spec.invariant("no timestamps", g -> g.forAll(p -> p.ts == 0));
+                    spec.invariant("binary", g -> g.forAll(p -> p.x <= 1));
+                    spec.invariant("few counted", g -> g.forAll(p -> p.counted <= g.n()));
+                    spec.proof("few shown").using("no timestamps");
+                }),
+                "few shown");
+
+        assertThat(verdict).isInstanceOf(Verdict.Unknown.class);
+        assertThat(next(verdict))
+                .isEqualTo("add \"few counted\" to spec.proof(\"few shown\").using(…); then this obligation is proved");
+    }
+
+    @Test
+    void a_tie_that_decides_is_shown_with_both_messages() {
+        Verdict verdict = verdict(
+                adopt(spec -> {
+                    spec.assume(PerRound.complete());
+                    spec.invariant("binary", g -> g.forAll(p -> p.ts == 0 && (p.x == 0 || p.x == 1)));
+                    spec.invariant("agreed", g -> g.forAll(p -> g.forAll(q -> p.x == q.x)))
+                            .after(Adopt.Take.class);
+                }),
+                "agreed");
+
+        assertThat(diagnosis(verdict).details())
+                .singleElement()
+                .asString()
+                .startsWith("a tie decides: in Take, maxBy(…) of p0 may give ")
+                .contains("Vote[x=0, ts=0] from p", "Vote[x=1, ts=0] from p");
+        assertThat(next(verdict)).startsWith("break the tie with maxBy(key, second)");
+        Example example = diagnosis(verdict).example().orElseThrow();
+        assertThat(example.source()).isEqualTo(Example.Source.MODEL);
+        assertThat(example.processes()).allSatisfy(it -> assertThat(it).containsKeys("x", "ts", "heard"));
+    }
+
+    @Test
+    void a_missing_witness_is_the_provers_fault_and_is_printed_to_paste() {
+        Report report = poll(Poll::seats);
+        Verdict verdict = verdict(report, "no gaps");
+
+        assertThat(diagnosis(verdict).lines())
+                .element(0)
+                .asString()
+                .startsWith(
+                        "no counterexample, but a state in which the premises hold and the open case applies (n=3,");
+        assertThat(diagnosis(verdict).lines()).contains("  p2: seat=2");
+        assertThat(diagnosis(verdict).cause()).isEqualTo(Cause.PROVER);
+        // GuidanceTest proves the claims with these statements
+        assertThat(diagnosis(verdict).paste())
+                .containsExactly("spec.proof(\"no gaps\").witness((g, p, q) -> q.id().equals(p.left()));");
+        assertThat(diagnosis(verdict(report, "seat 0 is taken")).paste())
+                .containsExactly("spec.proof(\"seat 0 is taken\").witness((g, q) -> q.id().equals(q.inTurn(0)));");
+    }
+
+    @Test
+    void a_wrong_witness_is_the_claims_fault() {
+        Verdict verdict = verdict(
+                poll(spec -> {
+                    Poll.seats(spec);
+                    spec.proof("no gaps").witness((g, p, q) -> q.id().equals(p.id()));
+                }),
+                "no gaps");
+
+        assertThat(diagnosis(verdict).cause()).isEqualTo(Cause.CLAIM);
+        assertThat(diagnosis(verdict).evidence())
+                .matches("the witness at DiagnosisTest.java:\\d+ is wrong in this state");
+    }
+
+    @Test
+    void an_assumption_that_is_not_shown_possible_gets_heard_of_sets_to_generalise() {
+        Verdict verdict = verdict(poll(Poll::silence), "just one is silent");
+
+        assertThat(diagnosis(verdict).example().orElseThrow().processes())
+                .hasSize(3)
+                .allSatisfy(it -> assertThat(it).containsKey("heard"));
+        assertThat(next(verdict)).contains("spec.proof(\"just one is silent\").heardOf((g, p, q) -> …)");
+    }
+
+    @Test
+    void a_state_that_is_never_reached_is_told_from_one_that_is_only_far() {
+        Report report = adopt(spec -> {
+            spec.reachable("never", g -> g.exists(p -> p.ts == 1));
+            spec.reachable("far", g -> g.phase() == 100_000);
+        });
+
+        assertThat(diagnosis(verdict(report, "never")).cause()).isEqualTo(Cause.CLAIM);
+        assertThat(diagnosis(verdict(report, "far")).cause()).isEqualTo(Cause.PROVER);
+    }
+}
