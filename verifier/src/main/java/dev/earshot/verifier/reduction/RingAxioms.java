@@ -39,10 +39,11 @@ final class RingAxioms {
                 .filter(function -> function.role() == Role.RING)
                 .toList();
         if (used.contains(Function.IN_TURN)) {
-            return all();
+            // the last axiom has an instance for each pair
+            return tier == Tier.NARROW ? all().subList(0, 2) : all();
         }
-        // sets taken three at a time have too many witnesses to place each in the ring
-        return used.isEmpty() || tier == Tier.TRIPLES ? List.of() : all().subList(0, 1);
+        // sets taken three at a time have too many witnesses to place each in the ring, and thresholds need no places
+        return used.isEmpty() || tier == Tier.TRIPLES || tier == Tier.NARROW ? List.of() : all().subList(0, 1);
     }
 
     /** The axiom of positions, and then those of laps. */

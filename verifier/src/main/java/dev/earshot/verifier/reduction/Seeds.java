@@ -108,7 +108,10 @@ final class Seeds {
             if (tier.looksFurther() && function.role() == Role.OPERATOR && function.result() == Sort.PID) {
                 marked("seed", List.of(p), atP, atP);
             }
-            if (isValue(Terms.apply(function, processes.iterator().next())) && wanted.contains(function.result())) {
+            // each value multiplies the sets, so the narrow tier tries only those that the leaf names
+            if (tier != Tier.NARROW
+                    && isValue(Terms.apply(function, processes.iterator().next()))
+                    && wanted.contains(function.result())) {
                 if (tier == Tier.RICH && function.role() != Role.SKOLEM) {
                     marked("seed", List.of(p), atP, atP);
                 }
@@ -117,6 +120,10 @@ final class Seeds {
         }
         if (tier.looksFurther()) {
             witnesses.forEach(term -> marked("seed", List.copyOf(term.free()), term, term));
+        }
+        if (tier.isBySenders()) {
+            // f and the phase are integers too, but hardly values that anybody counts
+            values.removeIf(value -> Rewriting.functions(value).stream().allMatch(it -> it.role() == Role.PARAMETER));
         }
         values.stream().filter(value -> wanted.contains(value.sort())).forEach(this::mark);
     }

@@ -56,8 +56,8 @@ final class SetAxioms {
         Clause member = axiom("wit", List.of(S), or(le(card(S), integer(0)), in(inside, S)), card(S));
         Clause outsider = axiom("co-wit", List.of(S), or(ge(card(S), n()), not(in(outside, S))), card(S));
         if (tier.isBySenders()) {
-            // the first two are all that most thresholds need
-            Stream.concat(Stream.of(member, outsider), ofTwoSets().stream().limit(tier == Tier.NARROW ? 2 : 4))
+            // the last one has an instance for each process, and thresholds do without it
+            Stream.concat(Stream.of(member, outsider), ofTwoSets().stream().limit(tier == Tier.NARROW ? 3 : 4))
                     .forEach(axiom -> axioms.add(ofCompared(axiom)));
             return axioms;
         }

@@ -48,6 +48,9 @@ final class Sets {
 
     private final Senders senders;
 
+    /** Positive while the sets of a bound are made. */
+    private int derived;
+
     Sets(Tier tier, Senders senders) {
         this.tier = tier;
         this.senders = senders;
@@ -207,13 +210,18 @@ final class Sets {
             bound(made, parameters, new Bound(List.of(skeleton), List.of(before)));
         } else if (Senders.heard(skeleton, holes.element).isEmpty()) {
             fact(made, parameters, SetAxioms.isCompared(made));
+            if (derived == 0) {
+                Senders.cases(skeleton).forEach(bound -> bound(made, parameters, bound));
+            }
         }
         senders.bounds(skeleton, holes.element).forEach(bound -> bound(made, parameters, bound));
     }
 
     /** The bound holds, or a process is an exception. A function of its own gives that process for all parameters. */
     private void bound(Term made, List<Var> parameters, Bound bound) {
+        derived++;
         Term holds = bound.holds(this::size);
+        derived--;
         Term exception = bound.exception();
         List<Var> used = parameters.stream()
                 .filter(it -> holds.free().contains(it) || exception.free().contains(it))

@@ -109,12 +109,11 @@ public final class Senders {
                 && function.parameters().subList(0, 2).equals(List.of(Sort.PID, Sort.PID));
     }
 
-    /** The conditions of the counts in a sum that speak of the network, or of nothing that the code computes. */
+    /** The conditions of the counts in a sum that speak of the network, or of positions alone. */
     private Stream<Term> faults(Term number, UnaryOperator<Term> named) {
         if (number instanceof Bind count && count.is(Binder.COUNT)) {
-            List<Role> roles =
-                    Rewriting.functions(count).stream().map(Function::role).toList();
-            boolean isOfFaults = roles.contains(Role.HEARD) || Collections.disjoint(roles, COMPUTED);
+            // how many are alive says nothing of this round
+            boolean isOfFaults = roles(count).contains(Role.HEARD) || isOfPosition(count);
             return Stream.of(count)
                     .filter(it -> isOfFaults)
                     .map(named)
@@ -180,11 +179,48 @@ public final class Senders {
         List<Bound> bounds = new ArrayList<>();
         bounds.add(new Bound(List.of(received), List.of(perhaps)));
         bounds.add(new Bound(List.of(surely, heard), List.of(received, Literal.TRUE)));
-        bounds.add(new Bound(List.of(perhaps, honest), List.of(surely, Literal.TRUE)));
-        bounds.add(new Bound(List.of(surely, Literal.TRUE), List.of(perhaps, honest)));
-        bounds.add(new Bound(List.of(Literal.TRUE), List.of(honest, Terms.not(honest))));
-        bounds.add(new Bound(List.of(honest, Terms.not(honest)), List.of(Literal.TRUE)));
+        bounds.addAll(differByLiars(surely, perhaps, honest));
         return bounds;
+    }
+
+    /**
+     * If a claim's set of senders has a case for the first positions, as in "lies or holds v", the bounds between it and
+     * the set with the opposite case, "is honest and holds v".
+     */
+    public static List<Bound> cases(Term condition) {
+        if (!(condition instanceof Apply both) || !(both.is(Operator.AND) || both.is(Operator.OR))) {
+            return List.of();
+        }
+        Optional<Term> place =
+                both.arguments().stream().filter(Senders::isOfPosition).findFirst();
+        if (place.isEmpty() || Collections.disjoint(roles(condition), COMPUTED)) {
+            return List.of();
+        }
+        List<Term> rest = new ArrayList<>(both.arguments());
+        rest.remove(place.get());
+        Term other = Terms.not(place.get());
+        return both.is(Operator.AND)
+                ? differByLiars(condition, Terms.or(other, Terms.and(rest)), place.get())
+                : differByLiars(Terms.and(other, Terms.or(rest)), condition, other);
+    }
+
+    private static List<Role> roles(Term term) {
+        return Rewriting.functions(term).stream().map(Function::role).toList();
+    }
+
+    private static boolean isOfPosition(Term condition) {
+        return Rewriting.functions(condition).equals(Set.of(Function.POSITION));
+    }
+
+    private static List<Bound> differByLiars(Term surely, Term perhaps, Term honest) {
+        List<Term> all = List.of(Literal.TRUE);
+        List<Term> both = List.of(honest, Terms.not(honest));
+        List<Term> without = List.of(surely, Terms.not(honest));
+        return List.of(
+                new Bound(List.of(perhaps), without),
+                new Bound(without, List.of(perhaps)),
+                new Bound(all, both),
+                new Bound(both, all));
     }
 
     private static List<Term> conjuncts(Term formula) {
