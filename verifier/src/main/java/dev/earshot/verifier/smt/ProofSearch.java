@@ -64,6 +64,7 @@ final class ProofSearch {
 
     private List<Step> steps = List.of();
     private @Nullable Failure last;
+    private boolean wantsMore;
 
     /** @param spent is told the units of each check */
     ProofSearch(Settings settings, GuidedSolver guided, FiniteSolver finite, LongConsumer spent) {
@@ -83,6 +84,7 @@ final class ProofSearch {
                     return true;
                 }
                 last = run.failure;
+                wantsMore |= isExhausted() && !strategy.stage().isShort();
             }
         }
         return false;
@@ -106,6 +108,11 @@ final class ProofSearch {
     /** Whether it failed for want of budget. */
     boolean isExhausted() {
         return last != null && last.isExhausted();
+    }
+
+    /** Whether any strategy has used up its whole budget. */
+    boolean wantsMore() {
+        return wantsMore;
     }
 
     /**

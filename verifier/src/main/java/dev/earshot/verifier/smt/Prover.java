@@ -43,8 +43,6 @@ public final class Prover {
      * quickly.
      */
     private static final int LOOK = 4;
-    /** The short attempts get the premises that groups up to this size need. */
-    private static final int SMALL = 3;
     /** How much larger groups are searched where the hypotheses exclude the smaller ones. */
     private static final int FURTHER = 2;
 
@@ -52,6 +50,7 @@ public final class Prover {
     private final Z3 z3;
     private final GuidedSolver guided;
     private final FiniteSolver finite;
+    private volatile Runnable beforeLong = () -> {};
 
     /**
      * A prover with these settings.
@@ -155,6 +154,11 @@ public final class Prover {
         small.found(n, search);
     }
 
+    /** Lets this run whenever the short attempts at a proof have failed, on the thread that goes on to the long ones. */
+    public void beforeLongAttempts(Runnable action) {
+        beforeLong = action;
+    }
+
     /** The least group, if it can be searched at all. */
     private int nearest(int least) {
         return least <= settings.nMax() + FURTHER ? least : 0;
@@ -177,13 +181,19 @@ public final class Prover {
         for (Strategy strategy : strategies(whole, patience.last)) {
             boolean isHarder = strategy.stage() != stage && !strategy.stage().isShort();
             stage = strategy.stage();
+            if (isHarder) {
+                beforeLong.run();
+            }
             // further proofs that fail cost far more than a look at larger groups
             if (isHarder && patience.searchesFurther && isRefutedFurther(small, stage == Stage.LONG ? BRIEF : LOOK)) {
                 return small.refuted().get();
             }
             boolean isOfAll = strategy.premises() == Premises.ALL;
             if (!isOfAll) {
-                premised = needed(small, relevance, Math.max(stage.isShort() ? SMALL : settings.nMax(), small.least()));
+                premised = needed(
+                        small,
+                        relevance,
+                        Math.max(stage.isShort() ? settings.nCheck() : settings.nMax(), small.least()));
             }
             if (search.proves(isOfAll ? whole : premised, strategy)
                     || strategy.premises() == Premises.NEEDED_OR_ALL
@@ -198,7 +208,8 @@ public final class Prover {
         String reason = patience == Patience.GLANCE
                 ? "it got only a short attempt, since an earlier part of this claim is open"
                 : search.reason();
-        return new Outcome.Unknown(search.failure(), reason, small.held(), labels(premised), small.effort());
+        return new Outcome.Unknown(
+                search.failure(), reason, small.held(), labels(premised), small.effort(), search.wantsMore());
     }
 
     /** The strategies for the sequent up to this stage, of the tiers in the settings; another if that leaves none. */
@@ -267,7 +278,12 @@ public final class Prover {
         return strategies.stream().anyMatch(strategy -> search.proves(sequent, strategy))
                 ? new Outcome.Proved(effort.sum(), search.certificate())
                 : new Outcome.Unknown(
-                        search.failure(), search.reason(), Optional.empty(), labels(sequent), effort.sum());
+                        search.failure(),
+                        search.reason(),
+                        Optional.empty(),
+                        labels(sequent),
+                        effort.sum(),
+                        search.wantsMore());
     }
 
     private static List<String> labels(Sequent sequent) {

@@ -39,7 +39,7 @@ public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
             new Strategy(Stage.LONG, WHOLE, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, TRIPLES, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, Cases.SPLIT),
-            new Strategy(Stage.LAST, RICH, Premises.NEEDED, Cases.SPLIT));
+            new Strategy(Stage.LAST, RICH, Premises.NEEDED_OR_ALL, Cases.SPLIT));
 
     /** Whether it adds nothing to the others for a sequent without counts. */
     public boolean isForCounts() {
