@@ -9,6 +9,7 @@ import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.specs.sampling.GuidedRuns;
+import dev.earshot.specs.sampling.NeverReached;
 import dev.earshot.specs.sampling.Shrinker;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
-import dev.earshot.verifier.counterexample.NeverReached;
+import dev.earshot.specs.sampling.NeverReached;
 import dev.earshot.verifier.explore.question.Goal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.counterexample;
+package dev.earshot.specs.sampling;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
