@@ -65,6 +65,13 @@ class WorkbenchTest {
                         for (List<long[]> all = new ArrayList<>(); mode == 16; ) all.add(new long[1 << 26]);
                     }
                 }
+
+                static final class Claims implements Specification<Unruly> {
+                    @Override
+                    public void specify(Spec<Unruly> spec) {
+                        spec.property("divides", g -> g.forAll(p -> 1 / (p.mode - 17) < 2));
+                    }
+                }
             }
             """;
 
@@ -97,7 +104,10 @@ class WorkbenchTest {
         try (Served served = unruly()) {
             assertThat(with(served, 10).at("/fault/why").asText()).contains("init of p0", "no start");
             assertThat(with(served, 15).at("/view/thrown/why").asText())
-                    .isEqualTo("the code of p0 threw StackOverflowError");
+                    .isEqualTo("the code of p0 threw StackOverflowError at Unruly.java:21");
+            assertThat(with(served, 17).at("/view/truths/0/detail").asText()).startsWith("ArithmeticException");
+            assertThat(served.post("export", "branch=1&format=itf").get("text").asText())
+                    .contains("own.Unruly");
             stopsInRoundTwo(with(served, 12), "the protocol's code ended the process at Unruly.java:35");
             stopsInRoundTwo(with(served, 14), "the code ran out of memory at Unruly.java:37");
             stopsInRoundTwo(with(served, 11), "the protocol's code has not returned for 3 s, at Unruly.java:34");

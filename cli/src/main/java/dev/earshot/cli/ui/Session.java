@@ -50,7 +50,6 @@ final class Session implements AutoCloseable {
     private static final Duration JOB_PATIENCE = Duration.ofHours(1);
     private static final int POLL_SECONDS = 20;
 
-    private final Path caches;
     private final KeptRuns kept;
     private final boolean verifying;
     private final Child child;
@@ -66,12 +65,11 @@ final class Session implements AutoCloseable {
 
     /** @param verifying whether algorithms are verified without being asked */
     Session(Console console, List<Path> classPath, KeptRuns kept, boolean verifying) {
-        this.caches = console.caches();
         this.kept = kept;
         this.verifying = verifying;
-        this.child = new Child(console, Worker.command(classPath, IMPATIENT), RUN_PATIENCE);
+        this.child = new Child(console, Worker.command(console, classPath, IMPATIENT), RUN_PATIENCE);
         this.runner = new Runner(child);
-        List<String> patient = Worker.command(classPath, List.of());
+        List<String> patient = Worker.command(console, classPath, List.of());
         this.search = new Job(() -> new Child(console, patient, JOB_PATIENCE), this::announce);
         this.verification = new Job(() -> new Child(console, patient, JOB_PATIENCE), this::announce);
     }
@@ -201,9 +199,7 @@ final class Session implements AutoCloseable {
     }
 
     private void verify(String protocol) {
-        verification.start(
-                protocol,
-                new Call(Task.VERIFY, Form.EMPTY.with("protocol", protocol).with("caches", caches), List.of()));
+        verification.start(protocol, new Call(Task.VERIFY, Form.EMPTY.with("protocol", protocol), List.of()));
     }
 
     /** Class files have changed: nothing that was computed from the old ones is shown again. */

@@ -14,7 +14,7 @@ const selected = ({ n }) => Math.min(state.pair, n * n - 1);
 const ends = (place, n) => ({ from: place % n, to: Math.floor(place / n) });
 
 function describe(pair, { from, to }) {
-  const fate = WORDS[pair.fate] ?? (pair.heard ? 'heard' : 'not heard');
+  const fate = WORDS[pair.fate] ?? `${pair.heard ? 'heard' : 'not heard'}; the run stops before this round`;
   return `${pid(from)} → ${pid(to)}: ${pair.sent ? `${pair.sent}, ` : ''}${fate}${pair.fate === 'altered' ? ` into ${pair.lie}` : ''}`;
 }
 

@@ -1,6 +1,7 @@
 package dev.earshot.cli.ui.worker;
 
 import dev.earshot.cli.console.InputException;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.diagram.Diagram;
 import dev.earshot.specs.diagram.RunPage;
 import dev.earshot.specs.diagram.RunView;
@@ -8,9 +9,9 @@ import dev.earshot.specs.diagram.Truth;
 import dev.earshot.specs.diagram.Window;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
+import java.util.Optional;
 
 /** Writes the whole run as the text of a file, which the browser saves. */
 final class Exports {
@@ -65,8 +66,11 @@ final class Exports {
 
     /** Recorded states end at the violation, so a run that goes on after it is saved without them. */
     private static Trace whole(Protocol<?> protocol, RunView run) {
-        Trace trace = trace(protocol, run);
-        Schedule schedule = run.schedule();
-        return isWhole(trace, run) ? trace : new Trace(schedule, List.of(), List.of(), trace.violation());
+        try {
+            Trace trace = trace(protocol, run);
+            return isWhole(trace, run) ? trace : new Trace(run.schedule(), List.of(), List.of(), trace.violation());
+        } catch (ProtocolException claimThrew) {
+            return new Trace(run.schedule(), List.of(), List.of(), Optional.empty());
+        }
     }
 }

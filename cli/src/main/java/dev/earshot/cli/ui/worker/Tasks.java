@@ -30,7 +30,7 @@ final class Tasks {
         this.classPath = classPath;
         this.progress = progress;
         this.conjuncts = new Conjuncts(console.directory());
-        this.verdicts = new Verdicts(console.directory());
+        this.verdicts = new Verdicts(console);
     }
 
     Done answer(Call call) {

@@ -1,10 +1,12 @@
 package dev.earshot.cli.ui.worker;
 
+import dev.earshot.cli.console.Console;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ParameterOption;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.ui.worker.Wire.Done;
 import dev.earshot.cli.verify.SourceFolders;
+import dev.earshot.cli.verify.VerifyCommand;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Options;
@@ -14,7 +16,6 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.store.ProofStore;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +24,12 @@ import org.jspecify.annotations.Nullable;
 final class Verdicts {
     private static final int CASES = 2000;
 
-    private final Path directory;
+    private final Console console;
     /** Kept from one verification to the next, as it remembers what it has read. */
     private @Nullable ProofStore store;
 
-    Verdicts(Path directory) {
-        this.directory = directory;
+    Verdicts(Console console) {
+        this.console = console;
     }
 
     /** The field {@code run} of a claim is the place of its run among the drafts. */
@@ -36,10 +37,13 @@ final class Verdicts {
         Class<?> type = Protocols.findProvable(form.text("protocol"), classes);
         Protocol<?> protocol = Protocols.make(type, new ParameterOption().forSomeGroup(type));
         if (store == null) {
-            store = ProofStore.in(Path.of(form.text("caches"), "results"));
+            store = VerifyCommand.store(console);
         }
         Report report = new Verifier(
-                        Options.seeded(0).validating(CASES), Progress.none(), SourceFolders.reader(directory), store)
+                        Options.seeded(0).validating(CASES),
+                        Progress.none(),
+                        SourceFolders.reader(console.directory()),
+                        store)
                 .verify(protocol);
         List<Draft> runs = new ArrayList<>();
         List<Json> claims = new ArrayList<>();

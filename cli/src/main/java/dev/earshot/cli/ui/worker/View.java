@@ -9,10 +9,12 @@ import dev.earshot.specs.diagram.Step;
 import dev.earshot.specs.diagram.Truth;
 import dev.earshot.specs.diagram.Window;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StepException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -140,7 +142,7 @@ final class View {
     }
 
     /** The first exception of a process. */
-    private static @Nullable Json thrown(RunView run) {
+    private @Nullable Json thrown(RunView run) {
         for (int i = 0; i <= run.last(); i++) {
             for (Cell cell : run.steps().get(i).cells()) {
                 if (cell.thrown().isPresent()) {
@@ -148,11 +150,21 @@ final class View {
                             .and(
                                     "why",
                                     "the code of " + cell.process() + " threw "
-                                            + cell.thrown().get());
+                                            + cell.thrown().get() + placeOfThrow(i));
                 }
             }
         }
         return null;
+    }
+
+    /** A view has only the text of an exception, so the run is executed again. */
+    private String placeOfThrow(int step) {
+        try {
+            loaded.after(step).checkOutputs();
+            return "";
+        } catch (StepException e) {
+            return Worker.place(Objects.requireNonNullElse(e.getCause(), e).getStackTrace());
+        }
     }
 
     /** The field {@code first} is the first step in which a claim is broken, or a reachable one is true. */

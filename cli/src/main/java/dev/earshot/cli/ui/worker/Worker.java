@@ -1,6 +1,7 @@
 package dev.earshot.cli.ui.worker;
 
 import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.Folders;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Watchdog;
 import dev.earshot.cli.options.ClassPath;
@@ -47,7 +48,7 @@ public final class Worker {
     }
 
     /** The command that starts a worker for these classes; the server's own options override those given. */
-    public static List<String> command(List<Path> classPath, List<String> options) {
+    public static List<String> command(Console console, List<Path> classPath, List<String> options) {
         List<String> words = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+IgnoreUnrecognizedVMOptions",
@@ -60,11 +61,12 @@ public final class Worker {
         words.addAll(options);
         own.stream().filter(it -> INHERITED.stream().anyMatch(it::startsWith)).forEach(words::add);
         words.addAll(List.of("-cp", System.getProperty("java.class.path"), Worker.class.getName()));
+        words.add(console.caches().toString());
         words.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         return words;
     }
 
-    /** @param args the user's class path, which may be empty */
+    /** @param args the cache folder, and the user's class path, which may be empty */
     public static void main(String[] args) throws IOException {
         Locale.setDefault(Locale.ROOT);
         // a jar that was replaced is to be read anew
@@ -72,7 +74,17 @@ public final class Worker {
         // the wire has the standard streams for itself
         System.setOut(System.err);
         System.setIn(InputStream.nullInputStream());
-        Worker worker = new Worker(Console.ofProcess(System.getenv()), args.length == 0 ? "" : args[0]);
+        Console console = new Console(
+                Path.of("").toAbsolutePath(),
+                Path.of(args[0]),
+                System.err,
+                System.err,
+                false,
+                false,
+                false,
+                System::nanoTime,
+                new Folders());
+        Worker worker = new Worker(console, args.length > 1 ? args[1] : "");
         Runtime.getRuntime().addShutdownHook(new Thread(worker::reportExit));
         ExecutorService busy = Executors.newSingleThreadExecutor();
         try {
@@ -146,7 +158,8 @@ public final class Worker {
         }
     }
 
-    private static String place(StackTraceElement[] stack) {
+    /** The innermost line of the user's code, as {@code  at File.java:12}; empty if there is none. */
+    static String place(StackTraceElement[] stack) {
         return Stream.of(stack)
                 .filter(ClassPath::isOperators)
                 .findFirst()
