@@ -17,7 +17,9 @@ import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
@@ -28,6 +30,11 @@ import java.util.function.Predicate;
 @Internal
 public final class Premises {
     private final TransitionSystem system;
+
+    // Made once, since their variables are fresh: obligations share searches only if their premises are equal.
+    private final Term numbered = Vocabulary.numbered();
+    private final Map<Integer, Term> aliveSteps = new ConcurrentHashMap<>();
+    private final Map<Integer, List<Labelled>> operators = new ConcurrentHashMap<>();
 
     /** The premises of an algorithm. */
     public Premises(TransitionSystem system) {
@@ -74,7 +81,7 @@ public final class Premises {
         List<Labelled> premises = new ArrayList<>();
         premises.add(new Labelled("there are processes", Terms.ge(Terms.n(), Terms.integer(1))));
         if (system.speaksOf(Function.NUMBER)) {
-            premises.add(new Labelled("processes have different numbers", Vocabulary.numbered()));
+            premises.add(new Labelled("processes have different numbers", numbered));
         }
         return premises;
     }
@@ -153,9 +160,11 @@ public final class Premises {
     }
 
     private List<Labelled> operators(int round) {
-        return relation(round).operators().stream()
-                .flatMap(operator -> MailboxAxioms.of(operator).stream())
-                .toList();
+        return operators.computeIfAbsent(
+                round,
+                it -> relation(it).operators().stream()
+                        .flatMap(operator -> MailboxAxioms.of(operator).stream())
+                        .toList());
     }
 
     /** What is true across a round. */
@@ -163,7 +172,8 @@ public final class Premises {
         List<Labelled> premises = receiving(round);
         premises.add(relationOf(round));
         if (system.speaksOf(Vocabulary.ALIVE) || system.speaksOf(Vocabulary.ALIVE_AFTER)) {
-            premises.add(new Labelled("who stays alive", Vocabulary.aliveStep(relation(round))));
+            Term step = aliveSteps.computeIfAbsent(round, it -> Vocabulary.aliveStep(relation(it)));
+            premises.add(new Labelled("who stays alive", step));
         }
         return premises;
     }
