@@ -254,7 +254,7 @@ final class Conclusions {
                     ? new Verdict.Witnessed(trace)
                     : unknown("no run that reaches it was found"
                             + (isSearchedFully
-                                    ? ""
+                                    ? " within the budgets of the explorer, sampling and the solver"
                                     : " by a short search; the full one waits until all obligations are proved"));
         }
         if (trace != null) {

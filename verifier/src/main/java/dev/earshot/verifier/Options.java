@@ -40,8 +40,8 @@ public record Options(
         return new Options(
                 Settings.seeded(seed),
                 new Effort(6_000_000, 6_000_000),
-                120_000_000,
-                20_000_000,
+                12_000_000,
+                10_000_000,
                 7,
                 3,
                 2_000,

@@ -41,6 +41,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -85,8 +86,12 @@ final class Verification<P extends RoundProcess<?, ?>> {
             List<Report.Explored> explored,
             List<String> notes) {}
 
-    /** That no run of the first exploration breaks a claim. */
-    private record Unbroken() {}
+    /**
+     * That no run of the first exploration breaks a claim.
+     *
+     * @param largest the largest group that the budget let it enter
+     */
+    private record Unbroken(int largest) {}
 
     /**
      * A verification that has not begun.
@@ -145,13 +150,20 @@ final class Verification<P extends RoundProcess<?, ?>> {
         }
         crossChecks.run();
         RunSearches<P> runs = guess.firstRuns();
-        Proofs<P> proofs = guess.isUsable(attempted.isPresent(), runs) ? guess.proofs : proofs(prover);
-        Map<Obligation, Decision> decided = attempted
-                .filter(any -> proofs == guess.proofs)
-                .orElseGet(() -> {
-                    runs.beforeProofs(obligations, proofs.refuted(), proofs::remainder);
-                    return proofs.decide(runs.broken().keySet());
-                });
+        Proofs<P> anew = proofs(prover);
+        boolean passesSmallGroups =
+                guess.isCancelled() ? runs.broken().isEmpty() && anew.refuted().isEmpty() : attempted.isPresent();
+        if (passesSmallGroups) {
+            runs.sample(SampledRuns.Stage.THOROUGH, () -> false);
+        }
+        // the guess counts only if it has done just what would have been done after these runs
+        boolean counts =
+                !guess.isCancelled() && (attempted.isEmpty() || runs.broken().isEmpty());
+        Proofs<P> proofs = counts ? guess.proofs : anew;
+        Map<Obligation, Decision> decided = attempted.filter(any -> counts).orElseGet(() -> {
+            runs.beforeProofs(obligations, proofs.refuted(), proofs::remainder);
+            return proofs.decide(runs.broken().keySet());
+        });
         tellAll(decided);
         runs.afterProofs(failed(decided), proofs::remainder);
         return new Side(decided, runs.broken().isEmpty() && isProved(decided, each -> true)).verdicts(runs);
@@ -162,7 +174,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
         private final Prover own = scheduler.prover(options.proving());
         private final Proofs<P> proofs = proofs(own);
         private final RunSearches<P> runs = searches(this::isDropped, this::refuted);
-        private final FutureTask<Set<String>> exploring = scheduler.task("first runs", this::explore);
+        private final FutureTask<Map<String, Unbroken>> exploring = scheduler.task("first runs", this::explore);
 
         private volatile boolean isAttempting;
         private volatile boolean isConfirmed;
@@ -194,21 +206,27 @@ final class Verification<P extends RoundProcess<?, ?>> {
             return hasFailed && isPartial;
         }
 
-        /** Returns the claims that it has explored. */
-        private Set<String> explore() {
+        /** Explores the claims that the store does not have, and returns how far. */
+        private Map<String, Unbroken> explore() {
             Set<String> claims = runs.open();
-            isPartial = !hasFailed
-                    && claims.removeIf(claim -> unbroken(claim).find().isPresent());
-            runs.explore(claims);
+            Map<String, Unbroken> stored = new LinkedHashMap<>();
+            if (!hasFailed) {
+                claims.forEach(claim -> unbroken(claim).find().ifPresent(found -> stored.put(claim, found)));
+            }
+            isPartial = claims.removeAll(stored.keySet());
+            // few claims tell fewer states apart, and would be explored further than all together
+            int largest =
+                    stored.values().stream().mapToInt(Unbroken::largest).max().orElse(Integer.MAX_VALUE);
+            Unbroken found = new Unbroken(runs.explore(claims, largest));
             runs.sample(SampledRuns.Stage.BRIEF, () -> isConfirmed);
-            return claims;
+            return claims.stream().collect(Collectors.toMap(claim -> claim, claim -> found));
         }
 
         /** The first exploration as a cross-check of proofs. */
         RunSearches<P> crossCheck() {
-            Set<String> explored = Workers.result(exploring);
+            Map<String, Unbroken> explored = Workers.result(exploring);
             if (runs.broken().isEmpty()) {
-                explored.forEach(claim -> unbroken(claim).keep(new Unbroken()));
+                explored.forEach((claim, found) -> unbroken(claim).keep(found));
             }
             return runs;
         }
@@ -222,14 +240,13 @@ final class Verification<P extends RoundProcess<?, ?>> {
                 return runs;
             }
             RunSearches<P> again = searches(() -> false, Verification.this::tell);
-            again.explore(again.open());
+            again.explore(again.open(), Integer.MAX_VALUE);
             again.sample(SampledRuns.Stage.BRIEF, () -> false);
             return again;
         }
 
-        /** Whether the proofs have done nothing but what they would have done after the first runs. */
-        boolean isUsable(boolean wereTried, RunSearches<P> first) {
-            return !own.isCancelled() && (!wereTried || first.broken().isEmpty());
+        boolean isCancelled() {
+            return own.isCancelled();
         }
     }
 

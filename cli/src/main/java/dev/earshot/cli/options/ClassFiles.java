@@ -17,7 +17,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record ClassFiles(List<Path> places, Map<Path, String> stamps) {
-    private static final long PAUSE_MILLIS = 100;
+    private static final long PAUSE_MILLIS = 40;
 
     /** The files as they are now. */
     public static ClassFiles in(List<Path> places) {

@@ -27,8 +27,8 @@ record EditedSource(Map<Edit, Integer> choices) {
         SECOND_ROUND("true", "!in.isEmpty()", "in.size() > n()", "count < 0 || seen"),
         ROUNDS("new Gather(), new Count()", "new Count(), new Gather()", "new Gather(), new Count(), new Again()"),
         HELPER("value < Limits.MOST", "value + 1 < Limits.MOST", "value <= Limits.MOST + 3"),
-        /** Changes the bytecode, and not what is read of it. */
-        DEAD_CODE("", "int unused = 2_147_483_647;", "Object unused = id();"),
+        /** Changes nothing that is read, but the explorer has to tell the processes apart. */
+        DEAD_CODE("", "Object unused = rotating(0);", "Object unused = rotating(1);"),
         CONSTANT("3", "4", "9"),
         CONSTRUCTOR("1", "2", "-1"),
         INIT("0", "1", "-1"),
