@@ -186,6 +186,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
         /** The decisions, unless a small group has a counterexample. */
         Optional<Map<Obligation, Decision>> attempt(Runnable crossChecks) {
             isAttempting = true;
+            own.beforeLongAttempts(this::doubt);
             scheduler.atTheLatest(HEAD_START, exploring);
             Optional<Map<Obligation, Decision>> decided = proofs.attempt(() -> {
                 scheduler.later(exploring);
@@ -193,6 +194,15 @@ final class Verification<P extends RoundProcess<?, ?>> {
             });
             isAttempting = false;
             return decided;
+        }
+
+        /** A claim that resists the short attempts is often false in a large group, and sampling is the cheaper test. */
+        private synchronized void doubt() {
+            if (isAttempting) {
+                exploring.run();
+                Workers.result(exploring);
+                runs.sample(SampledRuns.Stage.THOROUGH, () -> false);
+            }
         }
 
         private void refuted(String claim, Trace run) {
