@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
@@ -100,6 +101,25 @@ class ContinuationsTest {
                 .isEqualTo("no such run exists within 1 more round");
         assertThat(Continuations.find(patient, crashed, DISAGREE, one.withoutAssumptions("synchronous-crash(f)")))
                 .isInstanceOf(Continuation.Found.class);
+    }
+
+    @Test
+    void so_does_a_process_that_an_edited_state_has_lost() {
+        var protocol = Protocol.of(() -> new ToyFloodMin(1, 0));
+        Schedule fresh = run(protocol, List.of(1, 0, 1));
+        List<List<Object>> state = Trace.execute(protocol, fresh).states().get(0);
+        Schedule edited = new Schedule(
+                fresh.protocol(),
+                fresh.parameters(),
+                fresh.inputs(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.of(new Moment(0, PidSet.of(Pid.of(1), Pid.of(2)), state, state)));
+        ExplorationOptions one = Continuations.options(3).withRounds(1);
+
+        assertThat(Continuations.find(protocol, fresh, DISAGREE, one)).isInstanceOf(Continuation.Found.class);
+        assertThat(Continuations.find(protocol, edited, DISAGREE, one)).isInstanceOf(Continuation.None.class);
     }
 
     @Test
