@@ -42,6 +42,8 @@ final class Recorder<P extends RoundProcess<?, ?>> {
     private final List<Step> steps = new ArrayList<>();
     private final List<List<List<Object>>> states = new ArrayList<>();
 
+    private final Shared<Cell> shared = new Shared<>();
+
     /** What the code has asked for since the round began. */
     private final TreeSet<Integer> asked = new TreeSet<>();
 
@@ -168,7 +170,7 @@ final class Recorder<P extends RoundProcess<?, ?>> {
                     steps.isEmpty() ? null : steps.get(steps.size() - 1).cells().get(p);
             List<Integer> changed = Values.changed(
                     before == null ? null : states.get(states.size() - 1).get(p), state.get(p));
-            cells.add(cell(Pid.of(p), sent.get(p), texts(state.get(p), changed, before), changed, before));
+            cells.add(shared.of(cell(Pid.of(p), sent.get(p), texts(state.get(p), changed, before), changed, before)));
         }
         states.add(state);
         return cells;

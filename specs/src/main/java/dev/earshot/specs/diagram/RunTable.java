@@ -80,9 +80,12 @@ public final class RunTable {
         List<String> header = new ArrayList<>(List.of("round"));
         window.processes().forEach(p -> header.add(p.toString()));
         List<List<String>> rows = new ArrayList<>(List.of(header));
+        Shared<String> shared = new Shared<>();
         int[] widths = new int[count + 1];
         for (int i = window.firstStep(), measured = 0; i <= window.lastStep(); i++) {
-            rows.addAll(rows(i, most));
+            rows(i, most)
+                    .forEach(row ->
+                            rows.add(List.copyOf(row.stream().map(shared::of).toList())));
             for (; measured < rows.size(); measured++) {
                 for (int column = 0; column <= count; column++) {
                     widths[column] = Math.max(

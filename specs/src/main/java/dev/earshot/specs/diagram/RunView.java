@@ -81,6 +81,8 @@ public record RunView(
 
     private static RunView of(Trace trace, List<String> rounds, boolean truths) {
         return trace.protocol()
+                .filter(protocol ->
+                        trace.violation().filter(Violation::isIndeterminate).isEmpty())
                 .flatMap(protocol -> repeated(protocol, trace, truths))
                 .orElseGet(() -> StatesOnly.view(trace, rounds));
     }
