@@ -50,11 +50,11 @@ class AlteredMessagesTest {
     void a_run_that_they_break_is_replayed_in_lock_step_and_refused_on_akka() {
         Ran explored = vote("explore", 1, 0, "--claim", "agreement");
         assertThat(explored.exit()).isEqualTo(1);
-        assertThat(explored.both()).contains("heard {0,1} altered {p1: 0}  decision=0");
+        assertThat(explored.both()).contains("got p0; p1 altered to 0");
         String run = "target/earshot/explore-AlteredVote-agreement.itf.json";
 
         assertThat(earshot("replay", run, "--classpath", classes).both())
-                .contains("heard {0,1} altered {p1: 0}  decision=0")
+                .contains("got p0; p1 altered to 0")
                 .contains("same=true");
         Ran akka = earshot("replay", run, "--classpath", classes, "--on", "akka");
 
@@ -101,7 +101,7 @@ class AlteredMessagesTest {
 
         assertThat(ran.exit()).isOne();
         assertThat(earshot("replay", "lied.json", "--classpath", classes).out())
-                .contains("altered {p0: ", "refuted=1", "same=true");
+                .contains("p0 altered to ", "refuted=1", "same=true");
     }
 
     @Test
@@ -131,7 +131,7 @@ class AlteredMessagesTest {
                     .split(" "));
 
             assertThat(ran.both()).contains("decided=5 undecided=0 refuted=0");
-            assertThat(earshot("replay", "lied.json").out()).contains("altered {p0: [", "same=true");
+            assertThat(earshot("replay", "lied.json").out()).contains("p0 altered to [", "same=true");
         }
     }
 }

@@ -105,7 +105,7 @@ class ExploreJunitTest {
         assertThat(failure.getAttribute("message")).isEqualTo("REFUTED after 2 rounds (MajorityVote.java:52)");
         assertThat(failure.getTextContent())
                 .contains("REFUTED  MajorityVote.agreement   n=3, 2 rounds (shortest), executed\n")
-                .contains("  round |  p0 ")
+                .contains("  round  | p0 ", "sends 0 to all")
                 .contains("./earshot replay out/explore-MajorityVote-agreement.itf.json --classpath ");
         assertThat(ran.exit()).isEqualTo(1);
     }

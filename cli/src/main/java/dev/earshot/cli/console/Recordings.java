@@ -1,8 +1,5 @@
 package dev.earshot.cli.console;
 
-import dev.earshot.specs.diagram.Diagram;
-import dev.earshot.specs.diagram.RunView;
-import dev.earshot.specs.diagram.Window;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.ItfWriter;
 import dev.earshot.specs.lockstep.Protocol;
@@ -83,25 +80,11 @@ public final class Recordings {
     }
 
     /**
-     * The same with {@link ItfWriter#writeTagged}.
+     * The same for a run as text, in any format.
      *
      * @throws InputException if it cannot be written
      */
-    public static void writeTagged(Console console, Path file, Protocol<?> protocol, Trace trace) {
-        write(console, file, ItfWriter.writeTagged(protocol, trace));
-    }
-
-    /**
-     * Draws a run.
-     *
-     * @throws InputException if the picture cannot be written
-     */
-    public static void draw(Console console, Path file, Protocol<?> protocol, Trace trace) {
-        RunView view = RunView.of(trace);
-        write(console, file, Diagram.file(view, Window.all(view)));
-    }
-
-    private static void write(Console console, Path file, String text) {
+    public static void write(Console console, Path file, String text) {
         Path place = console.resolve(file);
         try {
             if (place.getParent() != null) {

@@ -3,6 +3,7 @@ package dev.earshot.cli.console;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
@@ -49,15 +50,21 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
 
     /** For a person: the claim, what is false of it, and the run as a table. */
     public String text() {
-        return text("executed");
+        return text("executed", RunTable.of(trace));
+    }
+
+    /** The same with the table of heard-of sets, for simulations, whose output for a seed stays the same. */
+    public String textOfSimulation() {
+        return text("executed", trace.table());
     }
 
     /**
      * The same.
      *
      * @param how what was done, as in "executed"
+     * @param table the run, or a part of it
      */
-    public String text(String how) {
+    public String text(String how, String table) {
         Violation violation = violation();
         String done = violation.isIndeterminate() ? "in a run" : how;
         String place = violation.place();
@@ -69,7 +76,7 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
                 + Words.count(trace.schedule().rounds().size(), "round")
                 + (shrunk ? " (shrunk)" : "") + ", " + done + "\n"
                 + (isFromInitialState() ? "" : "  taken up in a state that may be unreachable\n") + "  "
-                + violation.falsePart() + (place.isEmpty() ? "" : "   " + place) + "\n" + trace.table()
+                + violation.falsePart() + (place.isEmpty() ? "" : "   " + place) + "\n" + table
                 + outside;
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.cli.run;
 
+import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
@@ -7,12 +8,18 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.diagram.RunTable;
+import dev.earshot.specs.diagram.RunView;
+import dev.earshot.specs.diagram.Window;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,24 +29,47 @@ import java.util.stream.IntStream;
  * What a replay showed.
  *
  * @param trace the run in lock-step
+ * @param window the part that the text shows
  * @param onAkka how the run on Akka differs from it; empty if it does not, or was not asked for
  * @param fromRecord how the run in lock-step differs from what was recorded
  * @param migration how the recorded states were adapted before they were compared
+ * @param edit present if the schedule is not the recorded one
  */
 record ReplayAnswer<P extends RoundProcess<?, ?>>(
         Protocol<P> protocol,
         Path file,
         ReplayCommand.Place place,
         Trace trace,
+        Window window,
         Optional<String> onAkka,
         Optional<String> fromRecord,
-        Optional<String> migration) {
+        Optional<String> migration,
+        Optional<Edit> edit) {
+    /**
+     * What became of an edited schedule.
+     *
+     * @param dropped the alterations that it made impossible
+     * @param unexecuted its rounds after a claim broke
+     */
+    record Edit(int dropped, int unexecuted) {
+        static Edit of(Schedule asked, Schedule possible, Trace trace) {
+            return new Edit(
+                    alterations(asked) - alterations(possible),
+                    asked.rounds().size() - trace.schedule().rounds().size());
+        }
+
+        private static int alterations(Schedule schedule) {
+            return schedule.rounds().stream()
+                    .mapToInt(round -> round.altered().size())
+                    .sum();
+        }
+    }
+
     Answer answer() {
         boolean refuted = refutation().map(Refutation::isFromInitialState).orElse(false);
         boolean open = refutation().isPresent() || fromRecord.isPresent() || onAkka.isPresent();
         Exit exit = refuted ? Exit.REFUTED : open ? Exit.UNDECIDED : Exit.HOLDS;
-        String table = trace.table();
-        return new Answer(exit, text(table), data(table), summary(refuted));
+        return new Answer(exit, text(RunTable.of(RunView.of(trace), window)), data(trace.table()), summary(refuted));
     }
 
     /** A refutation counts on another engine only if that engine did the same as lock-step. */
@@ -60,7 +90,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
     private String text(String table) {
         StringBuilder text = new StringBuilder();
         text.append(refutation()
-                .map(it -> it.text(isOnAkka() ? "executed on Akka" : "executed"))
+                .map(it -> it.text(isOnAkka() ? "executed on Akka" : "executed", table))
                 .orElseGet(() -> unrefuted(table)));
         onAkka.ifPresent(it -> text.append("  is not the run of lock-step shown here: ")
                 .append(it)
@@ -68,7 +98,25 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         fromRecord.ifPresent(it ->
                 text.append("  differs from what was recorded: ").append(it).append('\n'));
         migration.ifPresent(it -> text.append("  note: ").append(it).append('\n'));
+        edit.ifPresent(it ->
+                notes(it).forEach(note -> text.append("  note: ").append(note).append('\n')));
         return text.toString();
+    }
+
+    private List<String> notes(Edit edit) {
+        List<String> notes = new ArrayList<>();
+        if (refutation().isEmpty()) {
+            Assumed.broken(protocol, trace.schedule()).ifPresent(broken -> notes.add(broken + Assumed.CONSEQUENCE));
+        }
+        if (edit.dropped() > 0) {
+            notes.add("the edit drops " + Words.count(edit.dropped(), "alteration")
+                    + ": the message is not sent, or already has that content");
+        }
+        if (edit.unexecuted() > 0) {
+            notes.add("the run ends where the claim breaks, " + Words.count(edit.unexecuted(), "round")
+                    + " before the end of the schedule");
+        }
+        return notes;
     }
 
     /** At how many starts of a round each claim was asked; none of them was false. */
@@ -106,6 +154,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         data.put("table", table.lines().toList());
         data.put("difference", onAkka.or(() -> fromRecord).orElse(null));
         migration.ifPresent(it -> data.put("migration", it));
+        edit.ifPresent(it -> data.put("edited", true));
         data.put("refutation", refutation().map(Refutation::data).orElse(null));
         return data;
     }

@@ -12,9 +12,11 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.runtime.akka.Replay;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.diagram.Window;
 import dev.earshot.specs.itf.ItfFile;
 import dev.earshot.specs.itf.Recording;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +35,8 @@ import picocli.CommandLine.TypeConversionException;
             "Execute the run in FILE again, in lock-step rounds or on Akka, and watch its claims.",
             "FILE is one that verify, explore, sample or run has written. Where the code does something else than was"
                     + " recorded, that is said, and the exit code is 2 unless a claim is refuted. On Akka every process"
-                    + " hears just whom it heard, and its states are compared with those of lock-step."
+                    + " hears just whom it heard, and its states are compared with those of lock-step.",
+            "--cut, --add and --hear change the schedule first. They number rounds as the table does, from 1."
         })
 public final class ReplayCommand extends Question {
     /** Where a run is executed. */
@@ -62,16 +65,15 @@ public final class ReplayCommand extends Question {
     Duration limit;
 
     @Option(
-            names = "--picture",
-            paramLabel = "FILE",
-            description = "Draw the run too, as an SVG picture: a line for each process, an arrow for each message.")
-    Path picture;
+            names = "--edited",
+            description = "The schedule in FILE was edited by hand: execute it, and ignore the recorded states.")
+    boolean byHand;
 
-    @Option(
-            names = "--tagged",
-            paramLabel = "FILE",
-            description = "Write the run again, with the tags that some values need to have a type in Apalache.")
-    Path tagged;
+    @Mixin
+    ReplayEdits edits;
+
+    @Mixin
+    ReplayOutputs outputs;
 
     @Mixin
     ClassPathOption classPath;
@@ -79,6 +81,7 @@ public final class ReplayCommand extends Question {
     @Override
     protected Answer answer(Console console) throws InterruptedException {
         file = Recordings.locate(console, file);
+        outputs.check(console, file);
         ItfFile recorded = Recordings.read(console, file);
         try {
             new OptionValues.ProcessCount().convert(Integer.toString(recorded.n()));
@@ -98,15 +101,29 @@ public final class ReplayCommand extends Question {
     private <P extends RoundProcess<?, ?>> Answer replayed(
             Console console, Protocol<P> protocol, Recording recording, Optional<String> migration)
             throws InterruptedException {
-        Trace trace = executed(protocol, recording);
-        if (picture != null) {
-            Recordings.draw(console, picture, protocol, trace);
-        }
-        if (tagged != null) {
-            Recordings.writeTagged(console, tagged, protocol, trace);
-        }
+        boolean edited = byHand || edits.any();
+        Schedule asked = edits.applied(recording.schedule());
+        Schedule schedule = edited ? asked.withoutImpossibleAlterations(protocol) : asked;
+        Trace trace = executed(protocol, schedule, recording.violation());
+        Optional<String> fromRecord = byHand
+                ? Optional.empty()
+                : recording.firstDifference(
+                        edited ? executed(protocol, recording.schedule(), recording.violation()) : trace);
+        Window window = outputs.window(trace.schedule());
+        outputs.write(console, protocol, trace, window);
         Optional<String> onAkka = place == Place.AKKA ? differenceOnAkka(protocol, trace) : Optional.empty();
-        return new ReplayAnswer<>(protocol, file, place, trace, onAkka, recording.firstDifference(trace), migration)
+        Optional<ReplayAnswer.Edit> edit =
+                edited ? Optional.of(ReplayAnswer.Edit.of(asked, schedule, trace)) : Optional.empty();
+        return new ReplayAnswer<>(
+                        protocol,
+                        file,
+                        place,
+                        trace,
+                        window,
+                        onAkka,
+                        fromRecord,
+                        byHand ? Optional.empty() : migration,
+                        edit)
                 .answer();
     }
 
@@ -122,12 +139,11 @@ public final class ReplayCommand extends Question {
      * The run as the code does it now, up to the claim that was recorded as broken: others may break before. If that
      * one does not break any more, up to the first that does.
      */
-    private static <P extends RoundProcess<?, ?>> Trace executed(Protocol<P> protocol, Recording recording) {
-        return recording
-                .violation()
-                .map(claim -> Trace.execute(protocol, recording.schedule(), claim))
+    private static <P extends RoundProcess<?, ?>> Trace executed(
+            Protocol<P> protocol, Schedule schedule, Optional<String> broken) {
+        return broken.map(claim -> Trace.execute(protocol, schedule, claim))
                 .filter(trace -> trace.violation().isPresent())
-                .orElseGet(() -> Trace.execute(protocol, recording.schedule()));
+                .orElseGet(() -> Trace.execute(protocol, schedule));
     }
 
     /** Where a run is executed again. */

@@ -60,8 +60,8 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
 
     /** A claim was false in the last run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay) {
-        String text = refutation.text() + "  found after " + strength() + "   " + circumstances() + "\n  replay:  "
-                + replay + "\n";
+        String text = refutation.textOfSimulation() + "  found after " + strength() + "   " + circumstances()
+                + "\n  replay:  " + replay + "\n";
         return new Answer(Exit.REFUTED, text, data(facts(), Optional.of(refutation.data(file))), summary(1));
     }
 
