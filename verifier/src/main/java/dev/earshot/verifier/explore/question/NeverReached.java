@@ -1,4 +1,4 @@
-package dev.earshot.specs.sampling;
+package dev.earshot.verifier.explore.question;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
