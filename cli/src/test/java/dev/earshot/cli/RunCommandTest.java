@@ -247,7 +247,7 @@ class RunCommandTest {
                 .startsWith("REFUTED  MajorityVote.determinism   n=3, 1 round, in a run\n"
                         + "  the code is not a function of its state: after 1 round decision of p")
                 .contains(
-                        "nothing that is shared\n  round | p0",
+                        "nothing that is shared\n  round  | p0",
                         "\n  replay:  ./earshot replay target/earshot/run-MajorityVote-determinism.itf.json --classpath classes\n");
         assertThat(ran.exit()).isEqualTo(1);
 

@@ -79,7 +79,7 @@ public final class RunPage {
     private String stepper(int checked, boolean focused) {
         Diagram.Strips diagram = Diagram.strips(run, window);
         out.append("<div class=\"earshot-run stepper").append(diagram.width() > WIDEST ? " wide" : "");
-        out.append("\" role=\"radiogroup\" aria-label=\"").append(Xml.attribute(Captions.title(run)));
+        out.append("\" tabindex=\"-1\" role=\"radiogroup\" aria-label=\"").append(Xml.attribute(Captions.title(run)));
         out.append("\">\n<p class=\"note\">").append(part());
         out.append("Click a round, then step with the arrow keys.</p>\n").append(diagram.legend());
         for (int i = window.firstStep(); i <= window.lastStep(); i++) {
@@ -215,8 +215,8 @@ public final class RunPage {
         String value = truth.status().name().toLowerCase(Locale.ROOT).replace('_', ' ');
         String name = escaped(truth.name()) + " <i>" + truth.kind() + ", " + value + "</i>";
         if (truth.isBroken()) {
-            return "<li class=\"broken\">✗ " + name + " " + escaped(truth.detail()) + " <i>" + escaped(truth.place())
-                    + "</i></li>";
+            return "<li class=\"broken\">✗ " + name + " <i>" + escaped(truth.place()) + "</i><div>"
+                    + escaped(truth.detail()) + "</div></li>";
         }
         return (truth.status() == Truth.Status.TRUE ? "<li class=\"holds\">✓ " : "<li>– ") + name + "</li>";
     }

@@ -193,7 +193,9 @@ public record Trace(
             ran.set(p.index(), Collections.unmodifiableList(Arrays.asList(state)));
             other.set(last, ran);
         }
-        return new Trace(schedule, fields, other, violation);
+        List<List<List<Object>>> known =
+                states instanceof Executed executed ? new Executed(executed.protocol, other) : other;
+        return new Trace(schedule, fields, known, violation);
     }
 
     /**
