@@ -28,6 +28,7 @@ open module dev.earshot.specs {
             dev.earshot.cli,
             dev.earshot.verifier;
     exports dev.earshot.specs.types to
+            dev.earshot.cli,
             dev.earshot.runtime,
             dev.earshot.verifier;
 }
