@@ -13,6 +13,7 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.HashSet;
@@ -54,7 +55,7 @@ final class Advice {
                 invalid,
                 () -> Suggestions.statements(
                         protocol, Instances.of(protocol)::among, session, prover, invalid, Suggestions.EFFORT));
-        Asking asking = new Asking(adviser, session.system(), obligations, outcomes, failing(claims), options.quick());
+        Asking asking = new Asking(adviser, session.system(), obligations, outcomes, failing(claims), options);
         return claims.stream()
                 .map(claim -> isOpen(claim.verdict()) ? asking.advised(claim) : claim)
                 .toList();
@@ -79,6 +80,12 @@ final class Advice {
         return names;
     }
 
+    /** Whether proofs have a larger budget than the usual one. */
+    private static boolean isRaised(Options options) {
+        return options.proving().attempts().get(0).effort().perCheck()
+                > Settings.USUAL.attempts().get(0).effort().perCheck();
+    }
+
     /** The first invariant or lemma with a counterexample. */
     private static Optional<String> failing(List<ClaimReport> claims) {
         return claims.stream()
@@ -97,7 +104,7 @@ final class Advice {
             List<Obligation> obligations,
             Map<Obligation, Outcome> outcomes,
             Optional<String> failing,
-            boolean isQuick) {
+            Options options) {
         ClaimReport advised(ClaimReport claim) {
             Optional<ObligationReport> cause = claim.obligations().stream()
                     .filter(each -> isCause(each.verdict(), claim.verdict()))
@@ -153,7 +160,7 @@ final class Advice {
             if (verdict instanceof Verdict.NotInductive step) {
                 return model.map(found -> adviser.ofFalse(obligation, found, Optional.of(step.step())));
             }
-            if (model.isPresent() || isQuick) {
+            if (model.isPresent() || options.quick()) {
                 return model.map(found -> adviser.ofFalse(obligation, found, Optional.empty()));
             }
             Verdict.Unknown unknown = (Verdict.Unknown) verdict;
@@ -163,7 +170,11 @@ final class Advice {
                     .filter(each -> isOpen(each.verdict()))
                     .flatMap(each -> obligation(each).stream())
                     .toList();
-            return Optional.of(adviser.ofOpen(obligation, unknown.leaf(), held, failing, siblings));
+            boolean wantsEffort = outcomes.get(obligation) instanceof Outcome.Unknown open
+                    && open.isExhausted()
+                    && !isRaised(options);
+            return Optional.of(adviser.ofOpen(
+                    obligation, new Adviser.Failure(unknown.leaf(), held, wantsEffort), failing, siblings));
         }
 
         /** The state that a run was to reach for the claim. */
@@ -175,7 +186,7 @@ final class Advice {
                             system.terminations().stream()
                                     .filter(chain -> chain.name().equals(claim.name()))
                                     .flatMap(chain -> chain.start().stream()))
-                    .filter(each -> !isQuick)
+                    .filter(each -> !options.quick())
                     .findFirst();
         }
 

@@ -106,12 +106,16 @@ class GroupsTest {
     void a_proof_about_groups_that_are_too_large_to_be_searched_is_none() {
         Verdict verdict = verdict(p -> p.n() > 1000);
 
-        assertThat(verdict)
-                .isEqualTo(new Verdict.Unknown(
-                        "there is a proof, but no group was found that satisfies its premises, and none that the constraints"
-                                + " allow at all, so it may say nothing",
-                        Optional.empty(),
-                        ""));
+        assertThat(verdict).isInstanceOfSatisfying(Verdict.Unknown.class, unknown -> {
+            assertThat(unknown.why())
+                    .isEqualTo(
+                            "there is a proof, but no group was found that satisfies its premises, and none that the constraints"
+                                    + " allow at all, so it may say nothing");
+            assertThat(unknown.held()).isEmpty();
+            assertThat(unknown.leaf()).isEmpty();
+            assertThat(unknown.hint())
+                    .isEqualTo("weaken the constraints until they allow a group of at most 7 with small integers");
+        });
     }
 
     @Test

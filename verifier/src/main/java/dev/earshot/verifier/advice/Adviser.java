@@ -72,20 +72,26 @@ public final class Adviser {
     }
 
     /**
-     * For an obligation without a proof or a counterexample.
+     * What is known of a failed search for a proof.
      *
      * @param leaf the case that was not proved, as text; empty if no proof failed
      * @param held up to which n there is no counterexample
+     * @param wantsEffort whether an attempt ran out of a budget that the author has not raised yet
+     */
+    public record Failure(String leaf, OptionalInt held, boolean wantsEffort) {}
+
+    /**
+     * For an obligation without a proof or a counterexample.
+     *
      * @param failing another claim that has a counterexample and that every proof rests on, if there is one
      * @param siblings all open obligations of the claim
      */
-    public Finding ofOpen(
-            Obligation obligation, String leaf, OptionalInt held, Optional<String> failing, List<Obligation> siblings) {
+    public Finding ofOpen(Obligation obligation, Failure failure, Optional<String> failing, List<Obligation> siblings) {
         Open open = new Open(system, obligation);
         if (obligation.alternatives().isEmpty()) {
             return unread(open);
         }
-        if (leaf.isEmpty() && session.possibility(obligation) != Session.Possibility.SEEN) {
+        if (failure.leaf().isEmpty() && session.possibility(obligation) != Session.Possibility.SEEN) {
             return new Possibilities(system, trials).ofPremises(open);
         }
         if (obligation.kind() == Obligation.Kind.IN_RANGE) {
@@ -96,8 +102,7 @@ public final class Adviser {
                 ? new Possibilities(system, trials).ofHeardOf(open)
                 : new MissingProofs(open, trials)
                         .finding(
-                                leaf,
-                                held,
+                                failure,
                                 failing,
                                 siblings.stream()
                                         .map(each -> new Open(system, each))

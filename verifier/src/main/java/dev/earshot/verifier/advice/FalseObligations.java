@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Advises on obligations that have a counterexample, though no run was found that breaks their claim. */
 final class FalseObligations {
-    private static final String NOT_EXECUTED = "a counterexample of the solver, which the code did not reproduce";
+    private static final String NOT_EXECUTED = "a counterexample of the solver, which no execution confirms";
 
     private final Protocol<?> protocol;
     private final Trials trials;

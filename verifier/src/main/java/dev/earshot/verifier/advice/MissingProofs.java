@@ -30,6 +30,8 @@ import java.util.Set;
 
 /** Advises on obligations that have neither a proof nor a counterexample. */
 final class MissingProofs {
+    private static final String MORE_EFFORT = "verify with --effort 5, since an attempt ran out of budget";
+
     private static final Var P = Var.fresh("p", Sort.PID);
     private static final Var Q = Var.fresh("w", Sort.PID);
 
@@ -64,25 +66,24 @@ final class MissingProofs {
     /**
      * The advice.
      *
-     * @param leaf the case that was not proved, as text
-     * @param held up to which n there is no counterexample
      * @param failing a claim that this one rests on and that has a counterexample, if there is one
      * @param siblings all open obligations of the claim, so that one piece of advice can close them all
      */
-    Finding finding(String leaf, OptionalInt held, Optional<String> failing, List<Open> siblings) {
+    Finding finding(Adviser.Failure failure, Optional<String> failing, List<Open> siblings) {
         Optional<Example> misfit = misfit();
-        String evidence =
-                misfit.isPresent() ? "the witness at " + places() + " is wrong in this state" : evidence(held);
+        String evidence = misfit.isPresent()
+                ? "the witness at " + places() + " is wrong in this state"
+                : evidence(failure.held());
         Step step = failing.map(claim -> new Step(
                         evidence,
                         "mend " + quoted(claim) + " first: while it fails, other proofs get only a short attempt"))
                 .or(() -> witnesses(evidence, siblings))
                 .or(() -> misfit.map(state -> new Step(evidence, "correct that witness, or add one for such states")))
                 .or(() -> fewerPremises(evidence))
-                .orElseGet(() -> new Step(evidence, byHand()));
+                .orElseGet(() -> new Step(evidence, failure.wantsEffort() ? MORE_EFFORT : byHand()));
         return misfit.isPresent()
                 ? step.of(Cause.CLAIM, misfit)
-                : step.of(Cause.PROVER, OpenCase.example(open, leaf, trials));
+                : step.of(Cause.PROVER, OpenCase.example(open, failure.leaf(), trials));
     }
 
     private String evidence(OptionalInt held) {

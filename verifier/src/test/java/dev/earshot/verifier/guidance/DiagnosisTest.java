@@ -265,6 +265,19 @@ class DiagnosisTest {
     }
 
     @Test
+    void a_proof_that_runs_out_of_budget_is_the_provers_fault_and_asks_for_no_invariant() {
+        Verdict verdict = verdict(
+                adopt(spec -> spec.property(
+                        "positions", g -> g.forAll(p -> g.count(q -> q.position() < p.position()) == p.position()))),
+                "positions");
+
+        assertThat(diagnosis(verdict).cause()).isEqualTo(Cause.PROVER);
+        assertThat(diagnosis(verdict).evidence()).endsWith("so no invariant is missing at these sizes");
+        assertThat(diagnosis(verdict).example().orElseThrow().source()).isEqualTo(Example.Source.OPEN_CASE);
+        assertThat(next(verdict)).isEqualTo("verify with --effort 5, since an attempt ran out of budget");
+    }
+
+    @Test
     void a_state_that_is_never_reached_is_told_from_one_that_is_only_far() {
         Report report = adopt(spec -> {
             spec.reachable("never", g -> g.exists(p -> p.ts == 1));

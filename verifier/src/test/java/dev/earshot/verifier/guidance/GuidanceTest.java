@@ -197,6 +197,29 @@ class GuidanceTest {
     }
 
     @Test
+    void guidance_for_a_termination_reaches_all_its_rounds_and_that_for_one_round_only_this_one() {
+        TransitionSystem system = flag(spec -> {
+            GUIDED.specify(spec);
+            spec.termination("ends")
+                    .when("one is heard", g -> g.forAll(p -> g.heardCount(p) == 1))
+                    .then("one is up", g -> g.exists(p -> p.up))
+                    .then("lowered", g -> g.none(p -> p.up));
+            spec.proof("ends").using("few").heardOf((g, p, q) -> q.id().equals(p.left()));
+            spec.proof("ends: lowered").using("second");
+            spec.proof("ends: one is up").witness((g, q) -> q.id().equals(q.inTurn(0)));
+        });
+        Sequent sets = obligation(system, "good round 1, Raise: possible: one is heard")
+                .alternatives()
+                .get(0);
+
+        assertThat(premises(system, "good round 1, Raise: one is up")).containsExactly("few");
+        assertThat(premises(system, "good round 2, Lower: lowered")).containsExactly("few", "second");
+        assertThat(outcome(system, "good round 1, Raise: one is up")).isInstanceOf(Outcome.Proved.class);
+        assertThat(sets.goal().label()).startsWith("the heard-of sets given at GuidanceTest.java:");
+        assertThat(prover.prove(sets)).isInstanceOf(Outcome.Proved.class);
+    }
+
+    @Test
     void lemmas_are_proved_whichever_claims_are_asked_for() {
         assertThat(Obligations.of(flag(GUIDED).withClaims(Set.of("property"))))
                 .extracting(Obligation::claim)
