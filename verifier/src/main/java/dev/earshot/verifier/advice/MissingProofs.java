@@ -163,46 +163,61 @@ final class MissingProofs {
                 && trials.proves(open.showing(Witnessed.goal(guided, at)));
     }
 
-    /** Drops the stated invariants that small groups do not need. They may still be needed in other rounds. */
+    /**
+     * Tries the claim's obligations of this kind with the stated premises that small groups need, and then with one more,
+     * which only larger groups may need.
+     */
     private Optional<Step> fewerPremises(String evidence) {
         if (open.isInitial() || open.claim().isEmpty()) {
             return Optional.empty();
         }
-        List<Sequent> lean = Obligations.of(open.system()).stream()
+        List<Sequent> whole = Obligations.of(open.system()).stream()
                 .filter(each -> each.claim().equals(open.obligation().claim())
                         && each.kind() == open.kind()
                         && new Open(open.system(), each).name().equals(open.name()))
                 .map(each -> each.alternatives().get(0))
                 .toList();
-        List<String> needed = new ArrayList<>();
-        boolean isLeaner = false;
-        for (StatedClaim claim : open.system().claims()) {
-            List<Sequent> fewer =
-                    lean.stream().map(sequent -> without(sequent, claim)).toList();
-            if (!claim.name().equals(open.name()) && !fewer.equals(lean)) {
-                if (fewer.stream().allMatch(trials::holds)) {
-                    lean = fewer;
-                    isLeaner = true;
-                } else {
-                    needed.add(claim.name());
-                }
+        List<StatedClaim> stated = open.system().claims().stream()
+                .filter(claim -> !claim.name().equals(open.name())
+                        && !without(whole, List.of(claim)).equals(whole))
+                .toList();
+        List<StatedClaim> idle = new ArrayList<>();
+        for (StatedClaim claim : stated) {
+            idle.add(claim);
+            if (!without(whole, idle).stream().allMatch(trials::holds)) {
+                idle.remove(claim);
             }
         }
-        return isLeaner && lean.stream().allMatch(trials::proves)
-                ? Optional.of(new Step(
+        List<List<StatedClaim>> tries = new ArrayList<>(List.of(idle));
+        idle.forEach(back ->
+                tries.add(idle.stream().filter(claim -> !claim.equals(back)).toList()));
+        return tries.stream()
+                .filter(dropped ->
+                        !dropped.isEmpty() && without(whole, dropped).stream().allMatch(trials::proves))
+                .findFirst()
+                .map(dropped -> stated.stream()
+                        .filter(claim -> !dropped.contains(claim))
+                        .map(StatedClaim::name)
+                        .toList())
+                .map(names -> new Step(
                         evidence,
-                        "let the proof use fewer premises; with only these it is found",
-                        List.of(open.proof() + ".using(" + Texts.arguments(needed) + ");")))
-                : Optional.empty();
+                        "paste this into specify"
+                                + (open.claim().get().guidance().using().isPresent()
+                                        ? ", in place of its using(…)"
+                                        : "")
+                                + "; with fewer premises this obligation is proved",
+                        List.of(open.proof() + ".using(" + Texts.arguments(names) + ");")));
     }
 
-    private static Sequent without(Sequent sequent, StatedClaim claim) {
-        return new Sequent(
-                sequent.name(),
-                sequent.hypotheses().stream()
-                        .filter(premise -> !Open.isOf(premise, claim))
-                        .toList(),
-                sequent.goal());
+    private static List<Sequent> without(List<Sequent> sequents, List<StatedClaim> claims) {
+        return sequents.stream()
+                .map(sequent -> new Sequent(
+                        sequent.name(),
+                        sequent.hypotheses().stream()
+                                .filter(premise -> claims.stream().noneMatch(claim -> Open.isOf(premise, claim)))
+                                .toList(),
+                        sequent.goal()))
+                .toList();
     }
 
     /** The kind of guidance that fits the obligation, where nothing that was tried gave a proof. */

@@ -10,6 +10,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
@@ -19,6 +20,8 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
 import dev.earshot.verifier.diagnosis.Example;
+import dev.earshot.verifier.smt.Effort;
+import dev.earshot.verifier.smt.Settings;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -265,7 +268,7 @@ class DiagnosisTest {
     }
 
     @Test
-    void a_proof_that_runs_out_of_budget_is_the_provers_fault_and_asks_for_no_invariant() {
+    void a_true_claim_without_a_proof_is_the_provers_fault_and_asks_for_no_invariant() {
         Verdict verdict = verdict(
                 adopt(spec -> spec.property(
                         "positions", g -> g.forAll(p -> g.count(q -> q.position() < p.position()) == p.position()))),
@@ -274,7 +277,47 @@ class DiagnosisTest {
         assertThat(diagnosis(verdict).cause()).isEqualTo(Cause.PROVER);
         assertThat(diagnosis(verdict).evidence()).endsWith("so no invariant is missing at these sizes");
         assertThat(diagnosis(verdict).example().orElseThrow().source()).isEqualTo(Example.Source.OPEN_CASE);
-        assertThat(next(verdict)).isEqualTo("verify with --effort 5, since an attempt ran out of budget");
+        assertThat(next(verdict))
+                .isEqualTo(
+                        "state one step of your argument for this state as an invariant, which this proof then uses");
+    }
+
+    @Test
+    void more_effort_is_advised_where_the_budget_ran_out() {
+        Options toy = ToyBudget.options();
+        Settings usual = toy.proving();
+        List<Settings.Attempt> tiny = usual.attempts().stream()
+                .map(each -> new Settings.Attempt(each.tier(), new Effort(50, 50), each.seed()))
+                .toList();
+        Options options = new Options(
+                new Settings(tiny, usual.finite(), 1, 3, 3),
+                toy.running(),
+                toy.runningInAll(),
+                toy.runningTogether(),
+                toy.largestRun(),
+                toy.phases(),
+                toy.validationCases(),
+                toy.validationSeed(),
+                toy.states(),
+                toy.threads(),
+                false);
+
+        Report report = new Verifier(options, Progress.none(), Reader.create())
+                .verify(Protocol.of(
+                        Adopt::new, spec -> spec.invariant("few counted", g -> g.forAll(p -> p.counted <= g.n()))));
+
+        assertThat(next(verdict(report, "few counted")))
+                .isEqualTo("verify with --effort 5, since an attempt ran out of budget");
+    }
+
+    @Test
+    @Tag("heavy")
+    void the_premises_that_give_a_proof_are_printed_to_paste() {
+        Report report =
+                ToyBudget.verifier().verify(Protocol.of(GuidanceTest.LargeTally::new, GuidanceTest.LargeTally::claims));
+
+        assertThat(diagnosis(verdict(report, "adds up")).paste())
+                .containsExactly("spec.proof(\"adds up\").using(\"range\");");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.heardof.PerRound;
@@ -114,6 +115,24 @@ class GuidanceTest {
         @Override
         protected Optional<Boolean> output() {
             return Optional.empty();
+        }
+
+        static void claims(Spec<LargeTally> spec) {
+            spec.invariant("adds up", g -> g.forAll(p -> p.addsUp));
+            spec.invariant("range", g -> g.forAll(p -> 0 <= p.x && p.x <= 2));
+            spec.invariant(
+                    "irrelevant",
+                    g -> g.count(p -> p.y < 0)
+                                    + g.count(p -> p.y == 0)
+                                    + g.count(p -> p.y == 1)
+                                    + g.count(p -> p.y == 2)
+                                    + g.count(p -> p.y == 3)
+                                    + g.count(p -> p.y > 3)
+                            <= g.n());
+            spec.invariant(
+                    "irrelevant too",
+                    g -> g.forAll(p ->
+                            g.forAll(q -> p.y > q.y || g.count(r -> r.y <= p.y) <= g.count(r -> r.y <= q.y))));
         }
 
         final class Tally extends Round<Integer> {
@@ -374,28 +393,10 @@ class GuidanceTest {
     @Test
     @Tag("slow")
     void naming_the_invariants_gives_a_proof_that_an_irrelevant_one_prevents() {
-        Specification<LargeTally> claims = spec -> {
-            spec.invariant("adds up", g -> g.forAll(p -> p.addsUp));
-            spec.invariant("range", g -> g.forAll(p -> 0 <= p.x && p.x <= 2));
-            spec.invariant(
-                    "irrelevant",
-                    g -> g.count(p -> p.y < 0)
-                                    + g.count(p -> p.y == 0)
-                                    + g.count(p -> p.y == 1)
-                                    + g.count(p -> p.y == 2)
-                                    + g.count(p -> p.y == 3)
-                                    + g.count(p -> p.y > 3)
-                            <= g.n());
-            spec.invariant(
-                    "irrelevant too",
-                    g -> g.forAll(p ->
-                            g.forAll(q -> p.y > q.y || g.count(r -> r.y <= p.y) <= g.count(r -> r.y <= q.y))));
-        };
-
-        Outcome plain = outcome(read(Protocol.of(LargeTally::new, claims)), "Tally keeps: adds up");
+        Outcome plain = outcome(read(Protocol.of(LargeTally::new, LargeTally::claims)), "Tally keeps: adds up");
         Outcome guided = outcome(
                 read(Protocol.of(LargeTally::new, spec -> {
-                    claims.specify(spec);
+                    LargeTally.claims(spec);
                     spec.proof("adds up").using("range");
                 })),
                 "Tally keeps: adds up");
