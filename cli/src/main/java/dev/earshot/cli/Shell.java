@@ -15,6 +15,7 @@ import dev.earshot.verifier.smt.UnsupportedPlatformException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.ParameterException;
@@ -30,9 +31,14 @@ public final class Shell {
 
     /** Runs the command that the arguments name and gives its exit code, 0 to 4. */
     public static int run(Console console, String... args) {
+        return run(console, command -> {}, args);
+    }
+
+    /** The same, after the command has been given what no argument can name. */
+    static int run(Console console, Consumer<Command> prepare, String... args) {
         int code;
         try {
-            code = answered(console, args);
+            code = answered(console, prepare, args);
         } finally {
             console.folders().close();
         }
@@ -47,10 +53,10 @@ public final class Shell {
         return worse;
     }
 
-    private static int answered(Console console, String... args) {
+    private static int answered(Console console, Consumer<Command> prepare, String... args) {
         CommandLine line = Commands.lineFor(args);
         try {
-            return dispatch(console, line, line.parseArgs(args)).code();
+            return dispatch(console, prepare, line, line.parseArgs(args)).code();
         } catch (ParameterException e) {
             return refuse(console, explain(e));
         } catch (BadExperimentException e) {
@@ -80,7 +86,8 @@ public final class Shell {
         }
     }
 
-    private static Exit dispatch(Console console, CommandLine line, ParseResult parsed) throws Exception {
+    private static Exit dispatch(Console console, Consumer<Command> prepare, CommandLine line, ParseResult parsed)
+            throws Exception {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
             last = last.subcommand();
@@ -99,6 +106,7 @@ public final class Shell {
                     + String.join(", ", line.getSubcommands().keySet()) + "; see earshot --help");
         }
         Command command = (Command) chosen.getCommand();
+        prepare.accept(command);
         return SERVICES.contains(chosen.getCommandName())
                 ? command.run(console)
                 : Watchdog.call(ClassPath::isOperators, () -> command.run(console));

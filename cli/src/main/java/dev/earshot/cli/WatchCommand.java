@@ -7,6 +7,8 @@ import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.verify.VerifyCommand;
+import dev.earshot.verifier.store.ProofStore;
 import java.net.URLConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -49,9 +51,10 @@ final class WatchCommand implements Command {
         if (quick) {
             verify.add("--quick");
         }
+        ProofStore store = VerifyCommand.store(console);
         while (true) {
             ClassFiles verified = ClassFiles.settled(places);
-            Shell.run(console, verify.toArray(String[]::new));
+            Shell.run(console, command -> ((VerifyCommand) command).use(store), verify.toArray(String[]::new));
             console.err().println("waiting for class files to change; Ctrl-C ends");
             verified.awaitChange();
             console.err().println("class files have changed");

@@ -189,7 +189,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
             own.beforeLongAttempts(this::doubt);
             scheduler.atTheLatest(HEAD_START, exploring);
             Optional<Map<Obligation, Decision>> decided = proofs.attempt(() -> {
-                scheduler.later(exploring);
+                scheduler.queue(exploring);
                 crossChecks.run();
             });
             isAttempting = false;
@@ -339,7 +339,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
         decided.forEach((obligation, decision) -> failed.put(obligation, decision.report()));
         failed.values()
                 .removeIf(each ->
-                        each.verdict().isGood() || options.quick() && each.verdict() instanceof Verdict.Unknown);
+                        each.verdict().isGood() || (options.quick() && each.verdict() instanceof Verdict.Unknown));
         return failed;
     }
 

@@ -60,13 +60,14 @@ public final class Scheduler implements AutoCloseable {
 
     /** Queues a task for an idle thread. */
     public <R> Future<R> later(String name, Supplier<R> work) {
-        return later(task(name, work));
+        FutureTask<R> task = task(name, work);
+        queue(task);
+        return task;
     }
 
     /** The same for a task that may have run already. */
-    public <R> Future<R> later(FutureTask<R> task) {
+    public void queue(FutureTask<?> task) {
         workers.queue(task, Workers.Rank.LATER);
-        return task;
     }
 
     /** Gives the task a thread of its own if it has not begun after this time, since it may cancel those before it. */

@@ -48,6 +48,7 @@ record EditedSource(Map<Edit, Integer> choices) {
         REACHABLE("1", "2", "50"),
         TERMINATION("p.seen", "p.seen && p.count >= 0", "p.count > 3");
 
+        @SuppressWarnings("ImmutableEnumChecker") // made by List.of
         private final List<String> texts;
 
         Edit(String... texts) {
