@@ -208,8 +208,12 @@ public final class Senders {
         return Rewriting.functions(term).stream().map(Function::role).toList();
     }
 
+    /** Whether it speaks of positions, and of nothing else but constants such as f. */
     private static boolean isOfPosition(Term condition) {
-        return Rewriting.functions(condition).equals(Set.of(Function.POSITION));
+        return Rewriting.functions(condition).stream()
+                .filter(function -> function.role() != Role.PARAMETER)
+                .toList()
+                .equals(List.of(Function.POSITION));
     }
 
     private static List<Bound> differByLiars(Term surely, Term perhaps, Term honest) {
