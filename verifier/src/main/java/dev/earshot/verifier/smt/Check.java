@@ -9,6 +9,16 @@ package dev.earshot.verifier.smt;
  * @param exhausted whether there is no answer because the budget, or the time for it, was too small
  */
 record Check(Verdict verdict, long effort, String reason, boolean exhausted) {
+    /** The reason where these units were not enough. */
+    static String exhaustion(long units) {
+        return "the budget of " + units + " units is exhausted";
+    }
+
+    /** Whether {@link #exhaustion} made the reason. */
+    static boolean isExhaustion(String reason) {
+        return reason.matches("the budget of \\d+ units is exhausted");
+    }
+
     enum Verdict {
         UNSATISFIABLE,
         SATISFIABLE,

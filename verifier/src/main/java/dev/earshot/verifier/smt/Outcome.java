@@ -34,19 +34,17 @@ public sealed interface Outcome {
      * @param held within which bounds there is no counterexample; empty if nothing is known
      * @param premises the labels of the hypotheses from which a proof was last tried
      * @param effort the units used
-     * @param isExhausted whether an attempt used up its whole budget, so that a larger one may find a proof
      */
-    record Unknown(
-            String leaf, String reason, Optional<Held> held, List<String> premises, long effort, boolean isExhausted)
+    record Unknown(String leaf, String reason, Optional<Held> held, List<String> premises, long effort)
             implements Outcome {
         /** Copies the list. */
         public Unknown {
             premises = List.copyOf(premises);
         }
 
-        /** Where no attempt used up its budget. */
-        public Unknown(String leaf, String reason, Optional<Held> held, List<String> premises, long effort) {
-            this(leaf, reason, held, premises, effort, false);
+        /** Whether an attempt used up its budget, so that a larger one may find a proof. */
+        public boolean isExhausted() {
+            return Check.isExhaustion(reason);
         }
     }
 

@@ -64,7 +64,9 @@ final class ProofSearch {
 
     private List<Step> steps = List.of();
     private @Nullable Failure last;
-    private boolean wantsMore;
+
+    /** The last failure of a strategy that used up its whole budget. It says more than a later one that is stuck. */
+    private @Nullable Failure exhausted;
 
     /** @param spent is told the units of each check */
     ProofSearch(Settings settings, GuidedSolver guided, FiniteSolver finite, LongConsumer spent) {
@@ -84,7 +86,7 @@ final class ProofSearch {
                     return true;
                 }
                 last = run.failure;
-                wantsMore |= isExhausted() && !strategy.stage().isShort();
+                exhausted = isExhausted() && !strategy.stage().isShort() ? last : exhausted;
             }
         }
         return false;
@@ -95,24 +97,21 @@ final class ProofSearch {
         return new Certificate(steps);
     }
 
-    /** The part at which the last strategy failed, for people. */
+    /** The part at which the search failed, for people. */
     String failure() {
-        return last == null ? "" : last.leaf().readable();
+        Failure told = exhausted != null ? exhausted : last;
+        return told == null ? "" : told.leaf().readable();
     }
 
     /** Why it failed there. */
     String reason() {
-        return last == null ? "the settings allow no attempt" : last.reason();
+        Failure told = exhausted != null ? exhausted : last;
+        return told == null ? "the settings allow no attempt" : told.reason();
     }
 
-    /** Whether it failed for want of budget. */
+    /** Whether the last strategy failed for want of budget. */
     boolean isExhausted() {
         return last != null && last.isExhausted();
-    }
-
-    /** Whether any strategy has used up its whole budget. */
-    boolean wantsMore() {
-        return wantsMore;
     }
 
     /**
@@ -283,8 +282,7 @@ final class ProofSearch {
             long units = Math.min(budget.perSequent() - effort, limit);
             if (units <= 0) {
                 isCutShort = true;
-                String reason = "the budget of " + budget.perSequent() + " units is exhausted";
-                return new Check(Check.Verdict.UNKNOWN, 0, reason, true);
+                return new Check(Check.Verdict.UNKNOWN, 0, Check.exhaustion(budget.perSequent()), true);
             }
             Asked asked = new Asked(leaf.sequent(), guidance, Math.min(units, cap));
             Check check = checked.get(asked);

@@ -208,8 +208,7 @@ public final class Prover {
         String reason = patience == Patience.GLANCE
                 ? "it got only a short attempt, since an earlier part of this claim is open"
                 : search.reason();
-        return new Outcome.Unknown(
-                search.failure(), reason, small.held(), labels(premised), small.effort(), search.wantsMore());
+        return new Outcome.Unknown(search.failure(), reason, small.held(), labels(premised), small.effort());
     }
 
     /** The strategies for the sequent up to this stage, of the tiers in the settings; another if that leaves none. */
@@ -278,12 +277,7 @@ public final class Prover {
         return strategies.stream().anyMatch(strategy -> search.proves(sequent, strategy))
                 ? new Outcome.Proved(effort.sum(), search.certificate())
                 : new Outcome.Unknown(
-                        search.failure(),
-                        search.reason(),
-                        Optional.empty(),
-                        labels(sequent),
-                        effort.sum(),
-                        search.wantsMore());
+                        search.failure(), search.reason(), Optional.empty(), labels(sequent), effort.sum());
     }
 
     private static List<String> labels(Sequent sequent) {

@@ -192,7 +192,7 @@ final class Z3 {
                     true);
         }
         if (byUnits || reason.equals("canceled")) {
-            return new Check(Check.Verdict.UNKNOWN, effort, "the budget of " + units + " units is exhausted", true);
+            return new Check(Check.Verdict.UNKNOWN, effort, Check.exhaustion(units), true);
         }
         return unknown(reason.contains("incomplete") ? "no further instances help" : reason, effort);
     }
