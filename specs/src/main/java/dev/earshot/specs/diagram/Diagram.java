@@ -5,6 +5,7 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.diagram.Labels.Line;
 import dev.earshot.specs.diagram.Step.Fate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +30,7 @@ public final class Diagram {
     private static final int MOST_PAIRS_WITH_TITLES = 10_000;
 
     private static final double CHARACTER = 7.25;
+    private static final int LONGEST_HEADING = 30;
     private static final int LINE = 16;
     private static final int PORT = 14;
     private static final int GAP = 14;
@@ -61,7 +63,6 @@ public final class Diagram {
         this.interactive = interactive;
         window.processes().forEach(shown::add);
         this.arrows = shown.size() <= MOST_WITH_ARROWS;
-        int flow = shown.size() <= 4 ? 24 : 12;
         int heading = "phase 10".length();
         int sent = 0;
         int state = 6;
@@ -69,7 +70,7 @@ public final class Diagram {
             heading = Math.max(heading, Labels.widest(heading(step)));
             List<Labels> row = new ArrayList<>();
             for (Pid p : shown) {
-                Labels cell = Labels.of(run, step, p, flow, arrows && shown.size() == run.n());
+                Labels cell = Labels.of(run, step, p, shown.size(), arrows && shown.size() == run.n());
                 sent = Math.max(sent, Labels.widest(cell.sent()));
                 state = Math.max(state, Labels.widest(cell.state()));
                 row.add(cell);
@@ -181,7 +182,7 @@ public final class Diagram {
         int most = (int) ((width - gutter - MARGIN) / CHARACTER);
         lines(
                 broken.keySet().stream()
-                        .map(text -> new Line(Captions.cut("✗ " + text, most), "bad", "✗ " + text))
+                        .map(text -> new Line("✗ " + text, "bad").cut(most))
                         .toList(),
                 gutter,
                 below + 4);
@@ -197,7 +198,7 @@ public final class Diagram {
         if (!step.coordinators().isEmpty()) {
             lines.add(new Line("coord " + Captions.processes(step.coordinators(), run.n()), "note"));
         }
-        return lines;
+        return lines.stream().map(line -> line.cut(LONGEST_HEADING)).toList();
     }
 
     private boolean hasPhases() {
@@ -221,12 +222,13 @@ public final class Diagram {
 
     /** What did not arrive as it was sent is drawn last, on top. */
     private void pairs(Step step, int tails, int heads) {
+        int count = shown.size();
+        Fate[] all = new Fate[count * count];
+        Arrays.setAll(all, i -> step.fate(shown.get(i % count), shown.get(i / count)));
         for (Fate fate : List.of(Fate.ABSENT, Fate.SILENT, Fate.DELIVERED, Fate.LOST, Fate.ALTERED)) {
-            for (int to = 0; to < shown.size(); to++) {
-                for (int from = 0; from < shown.size(); from++) {
-                    if (step.fate(shown.get(from), shown.get(to)) == fate) {
-                        pair(step, fate, from, to, tails, heads);
-                    }
+            for (int i = 0; i < all.length; i++) {
+                if (all[i] == fate) {
+                    pair(step, fate, i % count, i / count, tails, heads);
                 }
             }
         }

@@ -11,8 +11,11 @@ import java.util.List;
  * @param state in the box below them
  */
 record Labels(List<Line> sent, List<Line> state) {
-    /** The characters of a line; a longer one is cut. */
-    static final int LONGEST = 30;
+    /** The characters of a line, unless the columns are few; a longer one is cut. */
+    private static final int LONGEST = 30;
+
+    /** The characters that few columns share. */
+    private static final int ALL_COLUMNS = 112;
 
     private static final int MOST_SENT = 4;
     private static final int MOST_IN_STATE = 8;
@@ -20,21 +23,28 @@ record Labels(List<Line> sent, List<Line> state) {
     /** @param style the class of its element */
     record Line(String text, String style, String whole) {
         Line(String text, String style) {
-            this(Captions.cut(text, LONGEST), style, text);
+            this(text, style, text);
+        }
+
+        Line cut(int most) {
+            return new Line(Captions.cut(text, most), style, whole);
         }
     }
 
     /**
-     * @param width the characters within which several fields share a line
+     * @param columns how many processes are shown
      * @param allArrows whether the arrows say all that the process received
      */
-    static Labels of(RunView run, Step step, Pid p, int width, boolean allArrows) {
+    static Labels of(RunView run, Step step, Pid p, int columns, boolean allArrows) {
+        int width = columns <= 4 ? 24 : 12;
+        int longest = Math.max(LONGEST, ALL_COLUMNS / Math.max(2, columns));
         Cell cell = step.cells().get(p.index());
         List<Line> sent = new ArrayList<>();
         if (run.source() != RunView.Source.STATES_ONLY) {
             for (Cell.Sent one : cell.sent()) {
                 String to = Captions.processes(one.to(), run.n());
-                sent.add(new Line(allArrows && cell.sent().size() == 1 ? one.text() : to + ": " + one.text(), ""));
+                sent.add(new Line(
+                        allArrows && cell.sent().size() == 1 ? one.text() : "to " + to + ": " + one.text(), ""));
             }
         }
         List<Line> state = new ArrayList<>();
@@ -47,7 +57,9 @@ record Labels(List<Line> sent, List<Line> state) {
         List<Line> shown = atMost(state, MOST_IN_STATE);
         Captions.output(run, cell).ifPresent(text -> shown.add(new Line(text, "output")));
         Captions.thrown(cell).ifPresent(text -> shown.add(new Line(text, "bad")));
-        return new Labels(atMost(sent, MOST_SENT), shown);
+        return new Labels(
+                atMost(sent, MOST_SENT).stream().map(line -> line.cut(longest)).toList(),
+                shown.stream().map(line -> line.cut(longest)).toList());
     }
 
     private static List<Line> atMost(List<Line> lines, int most) {

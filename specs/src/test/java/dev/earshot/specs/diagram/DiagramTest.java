@@ -77,7 +77,7 @@ class DiagramTest {
 
         assertThat(picture.getElementsByTagName("a").getLength()).isZero();
         assertThat(picture.getTextContent())
-                .contains("<a>&\\u0007\\ud800", "x=" + longer + "x=" + "😀".repeat(13) + "…");
+                .contains("<a>&\\u0007\\ud800", "x=" + longer + "x=" + "😀".repeat(26) + "…");
         assertThat(RunPage.html(run, Window.all(run))).contains("&lt;a&gt;").doesNotContain("<a>");
     }
 
