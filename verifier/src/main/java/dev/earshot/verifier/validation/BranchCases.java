@@ -8,11 +8,13 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.reduction.MailboxAxioms;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -106,7 +108,7 @@ public final class BranchCases {
             effort += search.effort();
             if (search instanceof SearchResult.Found found) {
                 validator.run(found.structure(), way.round());
-                if (!isOpen(way)) {
+                if (!isOpen(way) || leadsToWhenAllSend(way, n)) {
                     return true;
                 }
             } else if (search instanceof SearchResult.None) {
@@ -115,6 +117,25 @@ public final class BranchCases {
         }
         nowhere += none == LARGEST ? 1 : 0;
         return none == LARGEST;
+    }
+
+    /** Nobody hears of a process whose {@code send} throws, so a case in which one does may miss the way. */
+    private boolean leadsToWhenAllSend(Way way, int n) {
+        RoundRelation round = system.rounds().get(way.round());
+        List<Labelled> sending = round.defined().stream()
+                .filter(each -> each.process().equals(Optional.of(round.sender())))
+                .map(each -> new Labelled(each.what(), each.closed()))
+                .toList();
+        if (validator.executesRounds() && !sending.isEmpty()) {
+            List<Labelled> premises = premises(way);
+            premises.addAll(sending);
+            SearchResult search = prover.satisfiable("a case for " + way, premises, n);
+            effort += search.effort();
+            if (search instanceof SearchResult.Found found) {
+                validator.run(found.structure(), way.round());
+            }
+        }
+        return !isOpen(way);
     }
 
     /**

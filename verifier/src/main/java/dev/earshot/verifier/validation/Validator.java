@@ -242,6 +242,11 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         });
     }
 
+    /** Whether {@code send} and {@code update} run in its cases, and so are among its inputs. */
+    boolean executesRounds() {
+        return scope != Scope.STATEMENT;
+    }
+
     /** All ways, in an order that depends on the terms alone. */
     public List<Way> ways() {
         return coverage.all();
