@@ -15,18 +15,15 @@ final class EffortBudgets {
              0.8  EagerReliableBroadcast
                1  LatticeAgreement
              1.5  CentralLock GossipRegister
-               2  DijkstraRing SimplifiedCoordUniformVoting UniformReliableBroadcast
-               3  CoordUniformVoting SetAgreement UniformVoting
+               2  DijkstraRing GameOfLife OneThirdRule SimplifiedCoordUniformVoting UniformReliableBroadcast
+               3  Ate CoordUniformVoting SetAgreement UniformVoting Ute
                4  BenOr FloodMin
                5  ChandraToueg LastVoting ShortLastVoting TwoPhaseCommit
-              10  Ate EarlyStopping
-              15  FloodSet NewAlgorithm Paxos PbftView
-              20  GameOfLife OneThirdRule RaftElection ZabDiscovery
-              30  NonBlockingCommit ThreePhaseCommit Ute
+              10  AlteredAte EarlyStopping PbftView ThreePhaseCommit ZabDiscovery
+              15  FloodSet NewAlgorithm NonBlockingCommit Paxos RaftElection
               40  FailureDetector GossipCounter KSetEarlyStopping
-              50  KSetFloodMin LeaderLease MultiLastVoting
-              80  AlteredAte ByzantineSynchroniser ViewChange
-             100  PhaseKing
+              50  KSetFloodMin LeaderLease MultiLastVoting PhaseKing
+              80  ByzantineSynchroniser ViewChange
              150  PbftViewChange
              200  ApproximateAgreement
             """;
