@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.toys.OneThirdRule;
 import dev.earshot.verifier.smt.toys.Toy;
 import dev.earshot.verifier.smt.toys.TwoPhaseCommit;
@@ -28,6 +29,22 @@ class EffortTest {
     @Test
     void the_same_proof_takes_the_same_effort_whatever_threads_and_the_garbage_collector_do() throws Exception {
         assertSameEffort(new UniformVoting("UniformVoting", true, false), 7);
+    }
+
+    @Test
+    void a_proof_that_exhausts_its_budget_says_so_and_is_found_with_a_multiple() {
+        Sequent sequent = OneThirdRule.correct().obligations().stream()
+                .filter(it -> new Prover(Settings.USUAL).glance(it).effort() > 5_000)
+                .findFirst()
+                .orElseThrow();
+        Settings.Attempt brief = new Settings.Attempt(Tier.NARROW, new Effort(2_000, 20_000), 0);
+        Settings little = new Settings(List.of(brief), Effort.USUAL, 1, 1, 1);
+
+        assertThat(new Prover(little).proveForAll(sequent))
+                .isInstanceOfSatisfying(
+                        Outcome.Unknown.class,
+                        open -> assertThat(open.isExhausted()).isTrue());
+        assertThat(new Prover(little.times(100)).proveForAll(sequent)).isInstanceOf(Outcome.Proved.class);
     }
 
     @Tag("heavy")

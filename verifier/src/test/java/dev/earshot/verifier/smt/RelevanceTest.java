@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,18 @@ class RelevanceTest {
         Function function = Function.of(field, List.of(Sort.PID), Sort.INT, Role.STATE);
         Term same = eq(apply(function, P), apply(function, Q));
         return new Labelled("unique " + field, forAll(List.of(P, Q), implies(same, eq(P, Q))));
+    }
+
+    @Test
+    void what_is_needed_is_found_although_a_constraint_excludes_all_groups_that_are_searched() {
+        Labelled many = new Labelled("many", Terms.le(Terms.integer(20), Terms.n()));
+        Labelled needed = unique("name");
+        Sequent sequent =
+                new Sequent("unique", List.of(many, unique("age"), needed), new Labelled("goal", needed.formula()));
+
+        Sequent lean = new Relevance(new FiniteSolver(new Z3()), 1_000_000, sequent, 20).upTo(19);
+
+        assertThat(lean.hypotheses()).containsExactly(many, needed);
     }
 
     /** One process alone does not need it. */
