@@ -44,19 +44,22 @@ public record Cell(Function function, List<Var> at, Term guard, Class<?> type) {
 
     /** The cells of a value that each process has. */
     public static List<Cell> of(Layout layout) {
-        return of(layout, List.of(Var.fresh("p", Sort.PID)));
+        return of(layout, List.of(Var.fresh("p", Sort.PID)), Literal.TRUE);
     }
 
-    /** The cells of the messages that arrive in a round; none unless they may be altered. */
+    /**
+     * The cells of the messages that arrive in a round; none unless they may be altered. They exist only where something
+     * is sent: elsewhere a premise may equate them with a sum that the code never computes.
+     */
     public static List<Cell> ofArrivals(RoundRelation round) {
         return round.arrival()
-                .map(arrival -> of(arrival.layout(), List.of(round.process(), round.sender())))
+                .map(arrival -> of(arrival.layout(), List.of(round.process(), round.sender()), round.sends()))
                 .orElse(List.of());
     }
 
-    private static List<Cell> of(Layout layout, List<Var> at) {
+    private static List<Cell> of(Layout layout, List<Var> at, Term guard) {
         List<Cell> cells = new ArrayList<>();
-        collect(layout, at, Literal.TRUE, cells);
+        collect(layout, at, guard, cells);
         return cells;
     }
 

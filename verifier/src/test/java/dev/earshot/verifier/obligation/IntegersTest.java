@@ -8,6 +8,7 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.StateClaim;
+import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -57,6 +58,38 @@ class IntegersTest {
         }
     }
 
+    /** Where it sends nothing, the sum may be outside the type. */
+    static final class Careful extends RoundProcess<Integer, Integer> {
+        int x;
+
+        @Override
+        protected void init(Integer input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Next());
+        }
+
+        @Override
+        protected Optional<Integer> output() {
+            return Optional.empty();
+        }
+
+        final class Next extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                if (x < Integer.MAX_VALUE) {
+                    out.broadcast(x + 1);
+                }
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {}
+        }
+    }
+
     private static List<Obligation> obligations(StateClaim<Numbers> property) {
         return Obligations.of(Reader.create()
                 .read(Protocol.of(Numbers::new, spec -> spec.property("claimed", property)))
@@ -86,6 +119,22 @@ class IntegersTest {
         assertThat(isProved(g -> g.forAll(p -> p.x < Integer.MAX_VALUE))).isFalse();
         assertThat(isProved(g -> g.forAll(p -> p.x > Integer.MIN_VALUE))).isFalse();
         assertThat(isProved(g -> g.forAll(p -> p.wide <= Integer.MAX_VALUE))).isFalse();
+    }
+
+    @Test
+    void a_message_that_is_not_sent_has_no_type() {
+        Protocol<Careful> protocol = Protocol.of(Careful::new, spec -> {
+            spec.assume(ValueFaults.atMostAltered(p -> 1));
+            spec.termination("false")
+                    .when(ValueFaults.noneAltered())
+                    .then("none holds the largest", g -> g.none(p -> p.x == Integer.MAX_VALUE));
+        });
+        assertThat(Obligations.of(Reader.create().read(protocol).orElseThrow()))
+                .filteredOn(each -> each.kind() == Obligation.Kind.LINK)
+                .singleElement()
+                .extracting(each ->
+                        new Prover(Settings.USUAL).glance(each.alternatives().get(0)))
+                .isNotInstanceOf(Outcome.Proved.class);
     }
 
     @Test
