@@ -15,11 +15,15 @@ import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -35,24 +39,27 @@ import org.jspecify.annotations.NullMarked;
 public final class ExactFields {
     private ExactFields() {}
 
-    /** Their state functions; none if {@code init} cannot be read in this way. */
+    /** Their state functions; none if {@code init} cannot be read in this way, or an overflow may make it throw. */
     public static <P extends RoundProcess<?, ?>> Set<Function> of(Protocol<P> protocol) {
         return DeepStack.call(() -> {
             ProcessHost<P> host = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
             Refusals refusals = new Refusals(new SourceLines(List.of()));
             Machine machine = new Machine(new Model(protocol, host.process(), false), refusals, Meanings::of);
             machine.model.ranges().hideOverflows();
-            List<Layout.Update> updates;
+            InitialState initial;
             try {
-                updates =
-                        new ProtocolReader<>(protocol, host, machine).initial().updates();
+                initial = new ProtocolReader<>(protocol, host, machine).initial();
             } catch (Unreadable e) {
                 return Set.of();
             }
             Set<Function> unknowns = machine.model.ranges().unknowns();
-            return updates.stream()
-                    .filter(update -> refusals.all().isEmpty()
-                            && Collections.disjoint(Rewriting.functions(update.value()), unknowns))
+            Predicate<Term> isExact = term -> Collections.disjoint(Rewriting.functions(term), unknowns);
+            if (!refusals.all().isEmpty()
+                    || !initial.defined().stream().map(Definedness::condition).allMatch(isExact)) {
+                return Set.of();
+            }
+            return initial.updates().stream()
+                    .filter(update -> isExact.test(update.value()))
                     .map(Layout.Update::function)
                     .collect(Collectors.toSet());
         });

@@ -46,6 +46,13 @@ final class GivenInputs {
         }
         Set<Function> exact =
                 ExactFields.of(protocol).stream().map(Tense.INITIAL::of).collect(Collectors.toSet());
+        boolean mayThrow = system.constraints().stream()
+                .flatMap(constraint -> constraint.at().get(0).defined().stream())
+                .anyMatch(each -> !each.isInRange() && !exact.containsAll(fields(each.condition())));
+        if (mayThrow) {
+            // its own code would run on a wrapped sum
+            return system;
+        }
         Term given = Terms.and(conjuncts.stream()
                 .filter(conjunct -> exact.containsAll(fields(conjunct)))
                 .map(conjunct -> overInputs(system, conjunct))

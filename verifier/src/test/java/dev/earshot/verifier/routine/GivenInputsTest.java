@@ -40,10 +40,25 @@ class GivenInputsTest {
         }
     }
 
+    /** As logic it never throws. In Java it does for the largest input, before any condition can exclude that. */
+    static final class Checked extends Successor {
+        @Override
+        protected void init(Integer input) {
+            super.init(input);
+            if (y < input) {
+                throw new IllegalStateException("wrapped");
+            }
+        }
+    }
+
     private static <P extends RoundProcess<?, ?>> boolean isInitProved(Supplier<P> process, StateClaim<P> given) {
         Protocol<P> protocol = Protocol.of(process, spec -> spec.given("small", given));
-        List<Obligation> obligations = Obligations.ofOperations(
-                GivenInputs.assumed(protocol, Reader.create().read(protocol).orElseThrow()));
+        List<Obligation> obligations =
+                Obligations.ofOperations(GivenInputs.assumed(
+                                protocol, Reader.create().read(protocol).orElseThrow()))
+                        .stream()
+                        .filter(each -> each.kind() == Obligation.Kind.IN_RANGE)
+                        .toList();
         assertThat(obligations).hasSize(1);
         return new Prover(Settings.USUAL)
                         .glance(obligations.get(0).alternatives().get(0))
@@ -61,6 +76,20 @@ class GivenInputsTest {
     void a_condition_that_a_wrapped_sum_satisfies_excludes_nothing() {
         assertThat(isInitProved(Successor::new, g -> g.forAll(p -> p.y <= 100))).isFalse();
         assertThat(isInitProved(Disguised::new, g -> g.forAll(p -> p.x <= 100))).isFalse();
+    }
+
+    @Test
+    void no_input_is_excluded_where_a_wrapped_sum_may_throw() {
+        assertThat(isInitProved(Checked::new, g -> g.forAll(p -> p.x <= 100))).isFalse();
+        assertThat(isInitProved(Successor::new, g -> g.forAll(p -> isOrdered(p) && p.x <= 100)))
+                .isFalse();
+    }
+
+    private static boolean isOrdered(Successor p) {
+        if (p.y < p.x) {
+            throw new IllegalStateException("wrapped");
+        }
+        return true;
     }
 
     @Test
