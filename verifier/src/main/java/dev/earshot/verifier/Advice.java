@@ -6,7 +6,6 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.advice.Adviser;
 import dev.earshot.verifier.advice.Finding;
-import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
@@ -122,7 +121,14 @@ final class Advice {
                             each.time(),
                             each.cached()))
                     .toList();
-            return new ClaimReport(claim.name(), claim.kind(), claim.where(), verdict, claim.scope(), told);
+            return new ClaimReport(
+                    claim.name(),
+                    claim.kind(),
+                    claim.where(),
+                    verdict,
+                    claim.scope(),
+                    told,
+                    finding.map(Finding::diagnosis));
         }
 
         /** An unknown claim has the reason of one obligation, and the bounds of all. */
@@ -191,15 +197,15 @@ final class Advice {
         }
 
         private static Verdict with(Verdict verdict, Finding finding) {
-            Optional<Diagnosis> diagnosis = Optional.of(finding.diagnosis());
+
             if (finding.why().isPresent()) {
-                return new Verdict.Unknown(finding.why().get(), Optional.empty(), "", finding.next(), diagnosis);
+                return new Verdict.Unknown(finding.why().get(), Optional.empty(), "", finding.next());
             }
             if (verdict instanceof Verdict.NotInductive step) {
-                return new Verdict.NotInductive(step.step(), step.parts(), finding.next(), diagnosis);
+                return new Verdict.NotInductive(step.step(), step.parts(), finding.next());
             }
             Verdict.Unknown unknown = (Verdict.Unknown) verdict;
-            return new Verdict.Unknown(unknown.why(), unknown.held(), unknown.leaf(), finding.next(), diagnosis);
+            return new Verdict.Unknown(unknown.why(), unknown.held(), unknown.leaf(), finding.next());
         }
     }
 }

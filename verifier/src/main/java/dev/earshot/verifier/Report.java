@@ -1,5 +1,6 @@
 package dev.earshot.verifier;
 
+import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.scope.Premise;
 import dev.earshot.verifier.scope.VerdictScope;
 import java.time.Duration;
@@ -118,6 +119,7 @@ public record Report(
      * @param kind what is claimed, as in {@code invariant}, {@code property}, {@code step}, {@code reachable},
      *     {@code termination}, {@code assumption}, {@code definedness}
      * @param scope all that the verdict takes to be true without proof
+     * @param diagnosis why the claim is unknown or not inductive; the next step is the hint of its verdict
      */
     public record ClaimReport(
             String name,
@@ -125,7 +127,8 @@ public record Report(
             Place where,
             Verdict verdict,
             VerdictScope scope,
-            List<ObligationReport> obligations) {
+            List<ObligationReport> obligations,
+            Optional<Diagnosis> diagnosis) {
         /**
          * Copies the list.
          *
@@ -143,6 +146,17 @@ public record Report(
                             + obligation.verdict().strength());
                 }
             }
+        }
+
+        /** A claim without a diagnosis. */
+        public ClaimReport(
+                String name,
+                String kind,
+                Place where,
+                Verdict verdict,
+                VerdictScope scope,
+                List<ObligationReport> obligations) {
+            this(name, kind, where, verdict, scope, obligations, Optional.empty());
         }
 
         /** A claim whose only premise, if the text is not empty, is an assumption on heard-of sets. */

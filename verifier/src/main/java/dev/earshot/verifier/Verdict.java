@@ -1,7 +1,6 @@
 package dev.earshot.verifier;
 
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.diagnosis.Diagnosis;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,18 +69,11 @@ public sealed interface Verdict {
      *
      * @param parts which parts of the claim are false in the other state; none if that cannot be determined
      * @param hint the next step, as a sentence; may be empty
-     * @param diagnosis the likelier cause; absent for an obligation whose claim has the diagnosis of another one
      */
-    record NotInductive(Trace step, List<FalsePart> parts, String hint, Optional<Diagnosis> diagnosis)
-            implements Verdict {
+    record NotInductive(Trace step, List<FalsePart> parts, String hint) implements Verdict {
         /** Copies the list. */
         public NotInductive {
             parts = List.copyOf(parts);
-        }
-
-        /** A verdict without a diagnosis. */
-        public NotInductive(Trace step, List<FalsePart> parts, String hint) {
-            this(step, parts, hint, Optional.empty());
         }
 
         /** A verdict that lists no false parts. */
@@ -135,16 +127,8 @@ public sealed interface Verdict {
      * @param held where it holds all the same, by a bounded check
      * @param leaf the proof goal that failed, as text; may be empty
      * @param hint the next step, as a sentence; may be empty
-     * @param diagnosis the likelier cause, with a state; absent for an obligation whose claim has the diagnosis of
-     *     another one
      */
-    record Unknown(String why, Optional<Held> held, String leaf, String hint, Optional<Diagnosis> diagnosis)
-            implements Verdict {
-        /** A verdict without a diagnosis. */
-        public Unknown(String why, Optional<Held> held, String leaf, String hint) {
-            this(why, held, leaf, hint, Optional.empty());
-        }
-
+    record Unknown(String why, Optional<Held> held, String leaf, String hint) implements Verdict {
         /** A verdict without advice. */
         public Unknown(String why, Optional<Held> held, String leaf) {
             this(why, held, leaf, "");
@@ -235,11 +219,6 @@ public sealed interface Verdict {
     /** Whether the verdict is a success: proved, or reached for a reachability claim. */
     default boolean isGood() {
         return this instanceof Proved || this instanceof Witnessed;
-    }
-
-    /** Why an unknown or non-inductive claim is open; absent for other verdicts. */
-    default Optional<Diagnosis> diagnosis() {
-        return Optional.empty();
     }
 
     private static void requireInitial(Trace trace) {

@@ -69,12 +69,12 @@ class AdviceTest {
 
         assertThat(open.claims().get(0).verdict()).isInstanceOfSatisfying(Verdict.NotInductive.class, step -> {
             assertThat(step.hint()).isEqualTo("paste this into specify; with it this obligation is proved");
-            assertThat(step.diagnosis().orElseThrow().paste())
+            assertThat(open.claims().get(0).diagnosis().orElseThrow().paste())
                     .singleElement()
                     .asString()
                     .contains("p.counted <= g.n()");
         });
         assertThat(shut.exitCode()).isZero();
-        assertThat(shut.claims()).allMatch(claim -> claim.verdict().diagnosis().isEmpty());
+        assertThat(shut.claims()).allMatch(claim -> claim.diagnosis().isEmpty());
     }
 }

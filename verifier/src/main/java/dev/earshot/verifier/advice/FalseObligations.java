@@ -142,7 +142,9 @@ final class FalseObligations {
     /** The advice on an integer that may leave its type. */
     static Step overflow(Open open) {
         Overflows.Explanation explanation = Overflows.explained(open.system(), open.obligation());
-        return new Step(explanation.cause(), explanation.cure());
+        return new Step(
+                "no run was seen to overflow, but no bound was proved: " + explanation.cause(),
+                explanation.cure() + "; if it is bounded already, state the bound as an invariant");
     }
 
     private Optional<Step> inferred(Open open) {

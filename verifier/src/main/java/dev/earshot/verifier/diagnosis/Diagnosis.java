@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Why a claim is open, as far as that is known. The next step is the hint of the verdict that carries the diagnosis.
+ * Why a claim is open, as far as that is known. The next step is the hint of the claim's verdict.
  *
  * @param cause the likelier cause
  * @param evidence what speaks for that cause, as a sentence

@@ -117,7 +117,7 @@ public final class Causes {
         return claim.verdict() instanceof Verdict.Unknown unknown
                         && unknown.leaf().isBlank()
                         && unknown.hint().isBlank()
-                        && unknown.diagnosis().isEmpty()
+                        && claim.diagnosis().isEmpty()
                 ? Optional.of(unknown.why())
                 : Optional.empty();
     }

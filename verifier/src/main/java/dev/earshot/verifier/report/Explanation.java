@@ -8,6 +8,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.diagnosis.Diagnosis;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +27,14 @@ final class Explanation {
     private Explanation() {}
 
     /** A verdict that is not good, of a claim or of one of its obligations. */
-    record Finding(String name, String claim, Place where, Verdict verdict, Optional<String> replay, int dependents) {}
+    record Finding(
+            String name,
+            String claim,
+            Place where,
+            Verdict verdict,
+            Optional<String> replay,
+            int dependents,
+            Optional<Diagnosis> diagnosis) {}
 
     /** How many claims would be proved, or could be, if this one was. */
     private static int dependents(Report report, ClaimReport claim) {
@@ -68,7 +76,8 @@ final class Explanation {
                         obligation.where(),
                         obligation.verdict(),
                         replays.command(obligation.verdict()),
-                        0));
+                        0,
+                        Optional.empty()));
             }
         }
         return findings;
@@ -162,7 +171,8 @@ final class Explanation {
                 Causes.where(claim),
                 claim.verdict(),
                 replays.command(claim.verdict()),
-                dependents(report, claim));
+                dependents(report, claim),
+                claim.diagnosis());
     }
 
     /** Why one obligation of the claim is not met, and nothing of the others; empty if it is met. */
@@ -175,7 +185,8 @@ final class Explanation {
                         obligation.where(),
                         obligation.verdict(),
                         replays.command(obligation.verdict()),
-                        0));
+                        0,
+                        claim.diagnosis().filter(any -> obligation.verdict().equals(claim.verdict()))));
     }
 
     /** One finding as a block of lines. */
@@ -203,9 +214,9 @@ final class Explanation {
             VerdictKind.trace(verdict).ifPresent(trace -> run(text, finding, outcome, trace));
         }
         remarks.forEach(remark -> indent(text, remark));
-        verdict.diagnosis().ifPresent(diagnosis -> diagnosis.lines().forEach(line -> indent(text, line)));
+        finding.diagnosis().ifPresent(diagnosis -> diagnosis.lines().forEach(line -> indent(text, line)));
         hint(verdict).ifPresent(hint -> indent(text, "next: " + hint));
-        verdict.diagnosis().ifPresent(diagnosis -> diagnosis.paste().forEach(code -> indent(text, code.indent(2))));
+        finding.diagnosis().ifPresent(diagnosis -> diagnosis.paste().forEach(code -> indent(text, code.indent(2))));
         if (finding.dependents() > 0) {
             indent(
                     text,

@@ -135,7 +135,7 @@ final class HtmlProtocol {
                             .element("code", part.where().toString())
                             .close()
                             .line());
-            advice(finding.verdict());
+            advice(finding);
             VerdictKind.trace(finding.verdict())
                     .ifPresent(trace -> Page.run(page, trace, rounds(), finding.claim(), id + "-run"));
             finding.replay()
@@ -148,11 +148,11 @@ final class HtmlProtocol {
         }
     }
 
-    private void advice(Verdict verdict) {
-        verdict.diagnosis().ifPresent(it -> code(it.lines()));
-        Explanation.hint(verdict)
+    private void advice(Explanation.Finding finding) {
+        finding.diagnosis().ifPresent(it -> code(it.lines()));
+        Explanation.hint(finding.verdict())
                 .ifPresent(hint -> page.element("p", "Next: " + hint + ".").line());
-        verdict.diagnosis().ifPresent(it -> code(it.paste()));
+        finding.diagnosis().ifPresent(it -> code(it.paste()));
     }
 
     private void code(List<String> lines) {

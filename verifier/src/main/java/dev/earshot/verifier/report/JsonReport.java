@@ -131,7 +131,9 @@ final class JsonReport {
                         premise -> JsonTrees.object()
                                 .put("kind", premise.kind().id())
                                 .put("text", premise.text())));
-        node.set("verdict", verdict(claim.verdict(), reports.sources()));
+        ObjectNode verdict = verdict(claim.verdict(), reports.sources());
+        claim.diagnosis().ifPresent(diagnosis -> verdict.set("diagnosis", diagnosis(diagnosis)));
+        node.set("verdict", verdict);
         reports.replays().command(claim.verdict()).ifPresent(command -> node.put("replay", command));
         node.set("obligations", JsonTrees.array(claim.obligations(), it -> obligation(it, reports.sources())));
         return node;
@@ -179,7 +181,7 @@ final class JsonReport {
         }
         VerdictKind.trace(verdict).ifPresent(trace -> node.set("trace", trace(trace)));
         Explanation.hint(verdict).ifPresent(hint -> node.put("hint", hint));
-        verdict.diagnosis().ifPresent(diagnosis -> node.set("diagnosis", diagnosis(diagnosis)));
+
         if (verdict instanceof Verdict.Refuted || verdict instanceof Verdict.NotInductive) {
             node.set("falseParts", JsonTrees.array(VerdictKind.parts(verdict), part -> falsePart(part, sources)));
         }

@@ -8,6 +8,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.fingerprint.Fingerprint;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.StatedClaim;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -110,6 +111,8 @@ final class Keys {
                 parts("class", List.of(type.getName()));
             } else if (input instanceof RoundRelation round) {
                 hashed("round", rounds.computeIfAbsent(round, any -> hash(RecordText.components(round))));
+            } else if (input instanceof StatedClaim claim) {
+                parts("claim", List.of(claim.kind(), claim.name(), claim.at(), claim.guidance()));
             } else if (input instanceof Record record) {
                 parts(record.getClass().getName(), RecordText.components(record));
             } else {

@@ -3,8 +3,10 @@ package dev.earshot.verifier.transition;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -20,9 +22,8 @@ import org.jspecify.annotations.NullMarked;
  * @param name what reports call it
  * @param where the line that stated it
  * @param at its reading at each round of the phase where it is stated, in order
- * @param guidance how its author guides its proof
  */
-public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at, Guidance guidance) {
+public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at) {
     /** What a claim is about, and its role. */
     public enum Kind {
         /** About the parameters and n: always true. */
@@ -159,12 +160,54 @@ public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at, 
 
     /** Copies the list. */
     public StatedClaim {
-        at = List.copyOf(at);
+        at = at instanceof Guided ? at : List.copyOf(at);
     }
 
-    /** A claim without guidance. */
-    public StatedClaim(Kind kind, String name, CodePlace where, List<At> at) {
-        this(kind, name, where, at, Guidance.NONE);
+    /** A claim with guidance. */
+    public StatedClaim(Kind kind, String name, CodePlace where, List<At> at, Guidance guidance) {
+        this(kind, name, where, guidance.equals(Guidance.NONE) ? List.copyOf(at) : new Guided(at, guidance));
+    }
+
+    /** Readings that carry the guidance, since the components of a released record are fixed. */
+    private static final class Guided extends AbstractList<At> {
+        private final List<At> readings;
+        private final Guidance guidance;
+
+        Guided(List<At> readings, Guidance guidance) {
+            this.readings = List.copyOf(readings);
+            this.guidance = guidance;
+        }
+
+        @Override
+        public At get(int index) {
+            return readings.get(index);
+        }
+
+        @Override
+        public int size() {
+            return readings.size();
+        }
+    }
+
+    /** How its author guides its proof. */
+    public Guidance guidance() {
+        return at instanceof Guided guided ? guided.guidance : Guidance.NONE;
+    }
+
+    /** Compares the guidance too. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof StatedClaim that
+                && kind == that.kind
+                && Objects.equals(name, that.name)
+                && Objects.equals(where, that.where)
+                && at.equals(that.at)
+                && guidance().equals(that.guidance());
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(kind, name, where, at);
     }
 
     /** The reading at the start of the round with this place in the phase, if it is stated there. */
@@ -184,7 +227,7 @@ public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at, 
 
     /** Whether it is a step claim that the other proofs about its rounds may use. */
     public boolean isLemma() {
-        return kind == Kind.STEP && guidance.isLemma();
+        return kind == Kind.STEP && guidance().isLemma();
     }
 
     /** The same claim with other guidance. */
@@ -194,6 +237,10 @@ public record StatedClaim(Kind kind, String name, CodePlace where, List<At> at, 
 
     StatedClaim map(UnaryOperator<Term> change) {
         return new StatedClaim(
-                kind, name, where, at.stream().map(each -> each.map(change)).toList(), guidance.map(change));
+                kind,
+                name,
+                where,
+                at.stream().map(each -> each.map(change)).toList(),
+                guidance().map(change));
     }
 }

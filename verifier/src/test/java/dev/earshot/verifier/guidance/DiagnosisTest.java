@@ -13,6 +13,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
@@ -97,20 +98,21 @@ class DiagnosisTest {
         return ToyBudget.verifier().verify(Protocol.of(Poll::new, claims));
     }
 
-    private static Verdict verdict(Report report, String claim) {
+    private static ClaimReport claim(Report report, String claim) {
         return report.claims().stream()
                 .filter(each -> each.name().equals(claim))
                 .findFirst()
-                .orElseThrow()
-                .verdict();
+                .orElseThrow();
     }
 
-    private static Diagnosis diagnosis(Verdict verdict) {
-        return verdict.diagnosis().orElseThrow();
+    private static Diagnosis diagnosis(ClaimReport claim) {
+        return claim.diagnosis().orElseThrow();
     }
 
-    private static String next(Verdict verdict) {
-        return verdict instanceof Verdict.Unknown unknown ? unknown.hint() : ((Verdict.NotInductive) verdict).hint();
+    private static String next(ClaimReport claim) {
+        return claim.verdict() instanceof Verdict.Unknown unknown
+                ? unknown.hint()
+                : ((Verdict.NotInductive) claim.verdict()).hint();
     }
 
     private static void fewShown(Spec<Adopt> spec) {
@@ -119,42 +121,42 @@ class DiagnosisTest {
 
     @Test
     void only_the_fields_on_which_the_violation_depends_are_named() {
-        Verdict verdict = verdict(withoutInference(DiagnosisTest::fewShown), "few shown");
+        ClaimReport claim = claim(withoutInference(DiagnosisTest::fewShown), "few shown");
 
-        assertThat(verdict).isInstanceOf(Verdict.NotInductive.class);
-        assertThat(diagnosis(verdict).cause()).isEqualTo(Cause.CLAIM);
-        assertThat(next(verdict))
+        assertThat(claim.verdict()).isInstanceOf(Verdict.NotInductive.class);
+        assertThat(diagnosis(claim).cause()).isEqualTo(Cause.CLAIM);
+        assertThat(next(claim))
                 .isEqualTo("state an invariant .after(Adopt.Take.class) that excludes the first state: the violation"
                         + " depends on counted, and no premise about that state mentions counted");
     }
 
     @Test
     void who_is_alive_is_named_like_a_field() {
-        Verdict verdict = verdict(
+        ClaimReport claim = claim(
                 withoutInference(spec ->
                         spec.invariant("few shown", g -> g.forAll(p -> !g.alive(p) || p.shown <= g.n()))),
                 "few shown");
 
-        assertThat(next(verdict)).contains("depends on counted and who is alive");
+        assertThat(next(claim)).contains("depends on counted and who is alive");
     }
 
     @Test
     void a_property_that_should_be_an_invariant_is_named() {
-        Verdict verdict = verdict(
+        ClaimReport claim = claim(
                 adopt(spec -> {
                     fewShown(spec);
                     spec.property("few counted", g -> g.forAll(p -> p.counted <= g.n()));
                 }),
                 "few shown");
 
-        assertThat(next(verdict))
+        assertThat(next(claim))
                 .isEqualTo("state \"few counted\" with spec.invariant instead of spec.property; then it and this"
                         + " obligation are proved");
     }
 
     @Test
     void an_invariant_that_is_stated_after_too_few_rounds_is_named() {
-        Verdict verdict = verdict(
+        ClaimReport claim = claim(
                 adopt(spec -> {
                     fewShown(spec);
                     spec.invariant("few counted", g -> g.forAll(p -> p.counted <= g.n()))
@@ -162,14 +164,14 @@ class DiagnosisTest {
                 }),
                 "few shown");
 
-        assertThat(next(verdict))
+        assertThat(next(claim))
                 .isEqualTo("add Adopt.Take.class to the after(…) of \"few counted\"; with that, it and this obligation"
                         + " are proved");
     }
 
     @Test
     void a_claim_of_an_earlier_good_round_that_is_not_repeated_is_named() {
-        Verdict verdict = verdict(
+        ClaimReport claim = claim(
                 adopt(spec -> spec.termination("shown")
                         .when(PerRound.complete())
                         .then("all counted", g -> g.forAll(p -> p.counted == g.n()))
@@ -180,14 +182,14 @@ class DiagnosisTest {
                         .then("still shown", g -> g.forAll(p -> p.shown == g.n()))),
                 "shown");
 
-        assertThat(next(verdict))
+        assertThat(next(claim))
                 .isEqualTo(
                         "repeat \"all shown\" in each then(…) up to \"still counted\"; with it, this round is proved");
     }
 
     @Test
     void too_few_premises_are_no_counterexample_to_induction_and_the_missing_one_is_named() {
-        Verdict verdict = verdict(
+        ClaimReport claim = claim(
                 adopt(spec -> {
                     fewShown(spec);
                     spec.invariant("no timestamps", g -> g.forAll(p -> p.ts == 0));
@@ -197,14 +199,14 @@ class DiagnosisTest {
                 }),
                 "few shown");
 
-        assertThat(verdict).isInstanceOf(Verdict.Unknown.class);
-        assertThat(next(verdict))
+        assertThat(claim.verdict()).isInstanceOf(Verdict.Unknown.class);
+        assertThat(next(claim))
                 .isEqualTo("add \"few counted\" to spec.proof(\"few shown\").using(…); then this obligation is proved");
     }
 
     @Test
     void a_tie_that_decides_is_shown_with_both_messages() {
-        Verdict verdict = verdict(
+        ClaimReport claim = claim(
                 adopt(spec -> {
                     spec.assume(PerRound.complete());
                     spec.invariant("binary", g -> g.forAll(p -> p.ts == 0 && (p.x == 0 || p.x == 1)));
@@ -213,13 +215,13 @@ class DiagnosisTest {
                 }),
                 "agreed");
 
-        assertThat(diagnosis(verdict).details())
+        assertThat(diagnosis(claim).details())
                 .singleElement()
                 .asString()
                 .startsWith("a tie decides: in Take, maxBy(…) of p0 may give ")
                 .contains("Vote[x=0, ts=0] from p", "Vote[x=1, ts=0] from p");
-        assertThat(next(verdict)).startsWith("break the tie with maxBy(key, second)");
-        Example example = diagnosis(verdict).example().orElseThrow();
+        assertThat(next(claim)).startsWith("break the tie with maxBy(key, second)");
+        Example example = diagnosis(claim).example().orElseThrow();
         assertThat(example.source()).isEqualTo(Example.Source.MODEL);
         assertThat(example.processes()).allSatisfy(it -> assertThat(it).containsKeys("x", "ts", "heard"));
     }
@@ -227,57 +229,57 @@ class DiagnosisTest {
     @Test
     void a_missing_witness_is_the_provers_fault_and_is_printed_to_paste() {
         Report report = poll(Poll::seats);
-        Verdict verdict = verdict(report, "no gaps");
+        ClaimReport claim = claim(report, "no gaps");
 
-        assertThat(diagnosis(verdict).lines())
+        assertThat(diagnosis(claim).lines())
                 .element(0)
                 .asString()
                 .startsWith(
                         "no counterexample, but a state in which the premises hold and the open case applies (n=3,");
-        assertThat(diagnosis(verdict).lines()).contains("  p2: seat=2");
-        assertThat(diagnosis(verdict).cause()).isEqualTo(Cause.PROVER);
+        assertThat(diagnosis(claim).lines()).contains("  p2: seat=2");
+        assertThat(diagnosis(claim).cause()).isEqualTo(Cause.PROVER);
         // GuidanceTest proves the claims with these statements
-        assertThat(diagnosis(verdict).paste())
+        assertThat(diagnosis(claim).paste())
                 .containsExactly("spec.proof(\"no gaps\").witness((g, p, q) -> q.id().equals(p.left()));");
-        assertThat(diagnosis(verdict(report, "seat 0 is taken")).paste())
+        assertThat(diagnosis(claim(report, "seat 0 is taken")).paste())
                 .containsExactly("spec.proof(\"seat 0 is taken\").witness((g, q) -> q.id().equals(q.inTurn(0)));");
     }
 
     @Test
     void a_wrong_witness_is_the_claims_fault() {
-        Verdict verdict = verdict(
+        ClaimReport claim = claim(
                 poll(spec -> {
                     Poll.seats(spec);
                     spec.proof("no gaps").witness((g, p, q) -> q.id().equals(p.id()));
                 }),
                 "no gaps");
 
-        assertThat(diagnosis(verdict).cause()).isEqualTo(Cause.CLAIM);
-        assertThat(diagnosis(verdict).evidence())
+        assertThat(diagnosis(claim).cause()).isEqualTo(Cause.CLAIM);
+        assertThat(diagnosis(claim).evidence())
                 .matches("the witness at DiagnosisTest.java:\\d+ is wrong in this state");
     }
 
     @Test
     void an_assumption_that_is_not_shown_possible_gets_heard_of_sets_to_generalise() {
-        Verdict verdict = verdict(poll(Poll::silence), "just one is silent");
+        ClaimReport claim = claim(poll(Poll::silence), "just one is silent");
 
-        assertThat(diagnosis(verdict).example().orElseThrow().processes())
+        assertThat(diagnosis(claim).example().orElseThrow().processes())
                 .hasSize(3)
                 .allSatisfy(it -> assertThat(it).containsKey("heard"));
-        assertThat(next(verdict)).contains("spec.proof(\"just one is silent\").heardOf((g, p, q) -> …)");
+        assertThat(next(claim)).contains("spec.proof(\"just one is silent\").heardOf((g, p, q) -> …)");
     }
 
     @Test
     void a_true_claim_without_a_proof_is_the_provers_fault_and_asks_for_no_invariant() {
-        Verdict verdict = verdict(
+        ClaimReport claim = claim(
                 adopt(spec -> spec.property(
                         "positions", g -> g.forAll(p -> g.count(q -> q.position() < p.position()) == p.position()))),
                 "positions");
 
-        assertThat(diagnosis(verdict).cause()).isEqualTo(Cause.PROVER);
-        assertThat(diagnosis(verdict).evidence()).endsWith("so no invariant is missing at these sizes");
-        assertThat(diagnosis(verdict).example().orElseThrow().source()).isEqualTo(Example.Source.OPEN_CASE);
-        assertThat(next(verdict))
+        assertThat(diagnosis(claim).cause()).isEqualTo(Cause.PROVER);
+        assertThat(diagnosis(claim).evidence()).endsWith("so no invariant is missing at these sizes");
+        assertThat(diagnosis(claim).example().orElseThrow().source()).isEqualTo(Example.Source.OPEN_CASE);
+        assertThat(next(claim))
                 .isEqualTo(
                         "state one step of your argument for this state as an invariant, which this proof then uses");
     }
@@ -306,7 +308,7 @@ class DiagnosisTest {
                 .verify(Protocol.of(
                         Adopt::new, spec -> spec.invariant("few counted", g -> g.forAll(p -> p.counted <= g.n()))));
 
-        assertThat(next(verdict(report, "few counted")))
+        assertThat(next(claim(report, "few counted")))
                 .isEqualTo("verify with --effort 5, since an attempt ran out of budget");
     }
 
@@ -316,7 +318,7 @@ class DiagnosisTest {
         Report report =
                 ToyBudget.verifier().verify(Protocol.of(GuidanceTest.LargeTally::new, GuidanceTest.LargeTally::claims));
 
-        assertThat(diagnosis(verdict(report, "adds up")).paste())
+        assertThat(diagnosis(claim(report, "adds up")).paste())
                 .containsExactly("spec.proof(\"adds up\").using(\"range\");");
     }
 
@@ -327,7 +329,7 @@ class DiagnosisTest {
             spec.reachable("far", g -> g.phase() == 100_000);
         });
 
-        assertThat(diagnosis(verdict(report, "never")).cause()).isEqualTo(Cause.CLAIM);
-        assertThat(diagnosis(verdict(report, "far")).cause()).isEqualTo(Cause.PROVER);
+        assertThat(diagnosis(claim(report, "never")).cause()).isEqualTo(Cause.CLAIM);
+        assertThat(diagnosis(claim(report, "far")).cause()).isEqualTo(Cause.PROVER);
     }
 }

@@ -135,10 +135,15 @@ class CausesTest {
         Example state = new Example(Example.Source.MODEL, "a state with n=1", List.of(Map.of("term", "7")));
         Diagnosis diagnosis = new Diagnosis(
                 Diagnosis.Cause.CLAIM, "term is free", Optional.of(state), List.of(), List.of("spec.invariant(…);"));
-        Reports reports = of(claim(
-                "bound",
-                "invariant",
-                new Verdict.Unknown("open", Optional.empty(), "", "paste this", Optional.of(diagnosis))));
+        ClaimReport open = claim("bound", "invariant", new Verdict.Unknown("open", Optional.empty(), "", "paste this"));
+        Reports reports = of(new ClaimReport(
+                open.name(),
+                open.kind(),
+                open.where(),
+                open.verdict(),
+                open.scope(),
+                open.obligations(),
+                Optional.of(diagnosis)));
 
         assertThat(reports.summary()).contains("""
               open: goal   ToyOneThirdRule.java:57

@@ -53,7 +53,7 @@ final class Verdicts {
                     .and("kind", claim.kind())
                     .and("strength", verdict.strength())
                     .and("holdsIf", claim.holdsIf())
-                    .and("diagnosis", verdict.diagnosis().map(Diagnosis::lines).orElse(List.of()))
+                    .and("diagnosis", claim.diagnosis().map(Diagnosis::lines).orElse(List.of()))
                     .and("holds", verdict instanceof Verdict.Proved || verdict instanceof Verdict.Witnessed);
             Trace run = null;
             if (verdict instanceof Verdict.Refuted refuted) {
