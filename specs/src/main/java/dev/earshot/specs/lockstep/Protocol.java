@@ -392,10 +392,27 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     /**
      * Whether runs in one JVM are known not to affect each other: its classes have no static state that could change,
-     * its claims capture none, and it uses no library besides the JDK and Earshot.
+     * its specification captures none, and it uses no library besides the JDK and Earshot.
      */
     public boolean sharesNothing() {
-        return remembering.isEmpty() && SharedState.isAbsent(type);
+        return remembering.isEmpty() && Content.changeable(conditions()) == null && SharedState.isAbsent(type);
+    }
+
+    /** The code of the premises and of the terminations. */
+    private List<Object> conditions() {
+        List<Object> code = new ArrayList<>();
+        spec.constraints().forEach(each -> code.add(each.condition()));
+        spec.given().forEach(each -> code.add(each.claim()));
+        spec.assumptions().forEach(each -> code.add(each.claim()));
+        spec.enforced().ifPresent(each -> code.add(each.claim()));
+        for (GoodPhases<P> phases : spec.terminations()) {
+            phases.start().ifPresent(start -> code.add(start.claim()));
+            for (GoodPhases.Link<P> link : phases.links()) {
+                link.conditions().forEach(each -> code.add(each.claim()));
+                code.add(link.claim());
+            }
+        }
+        return List.copyOf(code);
     }
 
     /** The code of the claims, by name, that captures something which may change from one state to the next. */

@@ -13,6 +13,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
 import dev.earshot.specs.sampling.Sample;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.toy.ToyLastVoting;
@@ -282,6 +283,26 @@ class SharedStateTest {
         assertThat(Protocol.of(ByMap::new).sharesNothing()).isFalse();
         assertThat(Protocol.of(ByOtherClass::new).sharesNothing()).isFalse();
         assertThat(SharedState.isAbsent(SharingByLibrary.class)).isFalse();
+    }
+
+    @Test
+    void nor_may_a_premise_or_a_termination_capture_what_can_change() {
+        int[] seen = {0};
+        List<Specification<ToyLastVoting<Integer>>> counting = List.of(
+                spec -> spec.constrain("counts", p -> ++seen[0] > 0),
+                spec -> spec.given("counts", g -> ++seen[0] > 0),
+                spec -> spec.assume("counts", g -> ++seen[0] > 0),
+                spec -> spec.enforce("counts", (p, heard) -> ++seen[0] > 0),
+                spec -> spec.termination("ends")
+                        .from("counts", g -> ++seen[0] > 0)
+                        .then("any", g -> true),
+                spec -> spec.termination("ends")
+                        .when("counts", g -> ++seen[0] > 0)
+                        .then("any", g -> true),
+                spec -> spec.termination("ends").then("counts", g -> ++seen[0] > 0));
+
+        assertThat(counting)
+                .noneMatch(it -> Protocol.of(ToyLastVoting<Integer>::new, it).sharesNothing());
     }
 
     private record Shared(Supplier<? extends Telepathic> maker, String field, Class<?> declaring) {
