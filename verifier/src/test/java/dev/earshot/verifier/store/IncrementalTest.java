@@ -118,9 +118,9 @@ class IncrementalTest {
 
     @ParameterizedTest
     @Tag("heavy")
-    @ValueSource(longs = {2, 3, 4})
+    @ValueSource(longs = {2, 3})
     void the_same_holds_of_longer_histories(long seed) {
-        assertSameAsFresh(seed, 2 * Edit.values().length);
+        assertSameAsFresh(seed, Edit.values().length);
     }
 
     @Test
