@@ -42,8 +42,20 @@ final class RingAxioms {
             // the last axiom has an instance for each pair
             return tier == Tier.NARROW ? all().subList(0, 2) : all();
         }
-        // sets taken three at a time have too many witnesses to place each in the ring, and thresholds need no places
-        return used.isEmpty() || tier == Tier.TRIPLES || tier == Tier.NARROW ? List.of() : all().subList(0, 1);
+        // sets taken three at a time have too many witnesses to place each in the ring
+        if (used.isEmpty() || tier == Tier.TRIPLES) {
+            return List.of();
+        }
+        boolean hasSets = clauses.stream()
+                .anyMatch(clause -> Rewriting.functions(clause.matrix()).contains(Sets.CARD));
+        return tier == Tier.NARROW && hasSets ? List.of(range()) : all().subList(0, 1);
+    }
+
+    /** The first conjunct of the axiom of positions, which is all that bounds on integers need. */
+    private static Clause range() {
+        Var p = Var.fresh("p", Sort.PID);
+        Term ofP = apply(Function.POSITION, p);
+        return new Clause("position", List.of(p), isPosition(ofP), List.of(List.of(ofP)));
     }
 
     /** The axiom of positions, and then those of laps. */
