@@ -73,7 +73,7 @@ public record Options(
     }
 
     /**
-     * These options with larger budgets for proofs.
+     * These options with larger budgets for proofs, and for the search for one run.
      *
      * @throws IllegalArgumentException unless the factor is from 1 to 100
      */
@@ -81,7 +81,7 @@ public record Options(
         return new Options(
                 proving.times(factor),
                 running,
-                runningInAll,
+                runningInAll * factor,
                 runningTogether,
                 largestRun,
                 phases,

@@ -34,7 +34,7 @@ final class ProofSearch {
      * A short attempt gets this fraction of the budget for a check. So does each witness at first: a wrong one often
      * takes all of the budget, the right one little.
      */
-    private static final int SHORT = 5;
+    private static final int SHORT = 10;
 
     /** Witnesses are tried on groups up to this size before a proof is. */
     private static final int SMALL = 3;

@@ -55,13 +55,13 @@ public record Settings(List<Attempt> attempts, Effort finite, int nMin, int nChe
     public static Settings seeded(int seed) {
         return new Settings(
                 List.of(
-                        new Attempt(Tier.LEAN, new Effort(1_500_000, 4_000_000), seed),
-                        new Attempt(Tier.WHOLE, new Effort(1_500_000, 4_000_000), seed),
-                        new Attempt(Tier.TRIPLES, new Effort(500_000, 2_000_000), seed),
-                        new Attempt(Tier.EAGER, new Effort(1_500_000, 4_000_000), seed),
-                        new Attempt(Tier.RICH, new Effort(2_000_000, 4_000_000), seed + 1),
-                        new Attempt(Tier.SENDERS, new Effort(1_000_000, 4_000_000), seed),
-                        new Attempt(Tier.NARROW, new Effort(1_000_000, 4_000_000), seed)),
+                        new Attempt(Tier.LEAN, Effort.USUAL, seed),
+                        new Attempt(Tier.WHOLE, Effort.USUAL, seed),
+                        new Attempt(Tier.TRIPLES, Effort.SMALL, seed),
+                        new Attempt(Tier.EAGER, Effort.USUAL, seed),
+                        new Attempt(Tier.RICH, Effort.LARGE, seed + 1),
+                        new Attempt(Tier.SENDERS, new Effort(2_000_000, 4_000_000), seed),
+                        new Attempt(Tier.NARROW, new Effort(2_000_000, 4_000_000), seed)),
                 new Effort(20_000_000, 20_000_000),
                 1,
                 4,
