@@ -67,7 +67,8 @@ final class Recorder<P extends RoundProcess<?, ?>> {
         this.run = schedule.start().isPresent()
                 ? Lockstep.resume(protocol, schedule.start().get(), notedCoordinators, notedCoins)
                 : Lockstep.start(protocol, schedule.inputs(), notedCoordinators, notedCoins);
-        this.truths = withTruths ? Optional.of(new Truths<>(run)) : Optional.empty();
+        this.truths =
+                withTruths ? Optional.of(new Truths<>(run, schedule.start().isPresent())) : Optional.empty();
     }
 
     /** Executes the rounds; to be called once. */
@@ -101,8 +102,10 @@ final class Recorder<P extends RoundProcess<?, ?>> {
         PidSet coordinators = coordinators();
         List<List<Cell.Sent>> sent = Collections.nCopies(run.n(), List.of());
         StepException thrown = null;
+        boolean allSent = false;
         try {
             run.send();
+            allSent = true;
             sent = run.now().processes().stream().map(p -> sent(p.id())).toList();
             run.step(heard);
         } catch (StepException e) {
@@ -115,6 +118,10 @@ final class Recorder<P extends RoundProcess<?, ?>> {
         }
         int length = protocol.rounds().size();
         List<Cell> cells = thrown == null ? cells(sent) : cutShort(sent, thrown);
+        List<Truth> told = List.of();
+        if (truths.isPresent()) {
+            told = thrown == null ? truths.get().now() : truths.get().cutShort(allSent);
+        }
         steps.add(new Step(
                 round + 1,
                 protocol.roundName(round),
@@ -124,7 +131,7 @@ final class Recorder<P extends RoundProcess<?, ?>> {
                 coordinators,
                 numbers,
                 cells,
-                truths.map(thrown == null ? Truths::now : Truths::unasked).orElse(List.of())));
+                told));
         return thrown == null;
     }
 

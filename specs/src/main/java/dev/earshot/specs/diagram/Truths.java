@@ -14,6 +14,7 @@ import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Thrown;
 import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,10 +27,14 @@ final class Truths<P extends RoundProcess<?, ?>> {
     private final Spec<P> spec;
     private final ClaimWatch<P> claims;
     private final List<GoodPhaseWatch<P>> goodPhases = new ArrayList<>();
+    /** The round in which the run is taken up; -1 if it begins with {@code init}. */
+    private final int takenUp;
+
     private List<Truth> last = List.of();
 
-    Truths(Lockstep<P> run) {
+    Truths(Lockstep<P> run, boolean resumed) {
         this.run = run;
+        this.takenUp = resumed ? run.round() : -1;
         this.spec = run.protocol().spec();
         this.claims = new ClaimWatch<>(run.protocol());
         spec.terminations().forEach(phases -> goodPhases.add(GoodPhaseWatch.of(run.protocol(), phases)));
@@ -41,11 +46,31 @@ final class Truths<P extends RoundProcess<?, ?>> {
         return last;
     }
 
-    /** For a round that led to no state. */
-    List<Truth> unasked() {
-        return last.stream()
-                .map(it -> new Truth(it.name(), it.kind(), Status.NOT_ASKED, List.of(), "", it.where()))
-                .toList();
+    /**
+     * For a round that led to no state.
+     *
+     * @param heard whether all had sent, so that the assumptions apply
+     */
+    List<Truth> cutShort(boolean heard) {
+        Iterator<Assumption<P>> assumptions = spec.assumptions().iterator();
+        List<Truth> all = new ArrayList<>();
+        for (Truth it : last) {
+            all.add(
+                    it.kind().equals(Truth.ASSUMPTION)
+                            ? assumption(assumptions.next(), heard, run.round())
+                            : new Row(it.name(), it.kind(), it.where()).is(Status.NOT_ASKED));
+        }
+        return all;
+    }
+
+    private Truth assumption(Assumption<P> it, boolean heard, int round) {
+        return new Row(it.name(), Truth.ASSUMPTION, it.where())
+                .condition(heard && it.appliesIn(round), round, () -> it.allows(run.before()));
+    }
+
+    private Optional<Violation> failure(GoodPhases<P> phases, GoodPhaseWatch<P> watch) {
+        boolean isFirst = run.hasStepped() && run.round() == takenUp + 1;
+        return watch.check(run).or(() -> isFirst ? watch.checkTakenUp(phases, run) : Optional.empty());
     }
 
     private List<Truth> evaluated() {
@@ -60,9 +85,7 @@ final class Truths<P extends RoundProcess<?, ?>> {
                     .condition(!stepped, 0, () -> it.claim().holds(run.initial())));
         }
         for (Assumption<P> it : spec.assumptions()) {
-            int round = run.round() - 1;
-            all.add(new Row(it.name(), Truth.ASSUMPTION, it.where())
-                    .condition(stepped && it.appliesIn(round), round, () -> it.allows(run.before())));
+            all.add(assumption(it, stepped, run.round() - 1));
         }
         for (Claim<P> it : spec.claims()) {
             Row row = new Row(it.name(), it.kind().name().toLowerCase(Locale.ROOT), it.where());
@@ -75,7 +98,9 @@ final class Truths<P extends RoundProcess<?, ?>> {
             GoodPhases<P> it = spec.terminations().get(i);
             GoodPhaseWatch<P> watch = goodPhases.get(i);
             all.add(new Row(it.name(), "termination", it.where())
-                    .claim(() -> watch.check(run), () -> watch.completed().isEmpty() ? Status.NOT_ASKED : Status.TRUE));
+                    .claim(
+                            () -> failure(it, watch),
+                            () -> watch.completed().isEmpty() ? Status.NOT_ASKED : Status.TRUE));
         }
         return all;
     }

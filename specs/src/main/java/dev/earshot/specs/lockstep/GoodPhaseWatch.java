@@ -26,6 +26,9 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
 
     private final Protocol<P> protocol;
     private final Predicate<String> watched;
+    /** Whether the run is still watched after a violation. */
+    private final boolean goesOn;
+
     private final Map<String, Span> completed = new LinkedHashMap<>();
     private List<Under<P>> underWay = new ArrayList<>();
 
@@ -36,14 +39,19 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
 
     /** Watches those claims of good phases whose names, as in {@code all decide: all hold one value}, satisfy it. */
     GoodPhaseWatch(Protocol<P> protocol, Predicate<String> watched) {
-        this.protocol = protocol;
-        this.watched = watched;
+        this(protocol, watched, false);
     }
 
-    /** Watches one termination claim of the algorithm's specification. */
+    private GoodPhaseWatch(Protocol<P> protocol, Predicate<String> watched, boolean goesOn) {
+        this.protocol = protocol;
+        this.watched = watched;
+        this.goesOn = goesOn;
+    }
+
+    /** Watches one termination claim of the algorithm's specification, also after it has failed. */
     public static <P extends RoundProcess<?, ?>> GoodPhaseWatch<P> of(Protocol<P> protocol, GoodPhases<P> phases) {
         List<String> names = phases.links().stream().map(phases::nameOf).toList();
-        return new GoodPhaseWatch<>(protocol, names::contains);
+        return new GoodPhaseWatch<>(protocol, names::contains, true);
     }
 
     /**
@@ -80,21 +88,51 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
         return Optional.empty();
     }
 
+    /**
+     * Checks the last round as a later round of good phases, if it started where the claim of the good round before
+     * holds. That is how a counterexample to induction for a good round begins.
+     */
+    public Optional<Violation> checkTakenUp(GoodPhases<P> phases, Lockstep<P> run) {
+        List<GoodPhases.Link<P>> links = phases.links();
+        for (int i = 1; i < links.size(); i++) {
+            GoodPhases.Link<P> earlier = links.get(i - 1);
+            GoodPhases.Link<P> link = links.get(i);
+            if ((run.round() - 1 - i) % protocol.rounds().size() == 0
+                    && Evaluation.holds(
+                            phases.nameOf(earlier),
+                            earlier.where(),
+                            run.round() - 1,
+                            () -> earlier.claim().holds(run.before()))
+                    && assumed(protocol.spec().assumptions(), run)
+                    && assumed(link.conditions(), run)) {
+                Optional<Violation> violation = check(phases.nameOf(link), link, run);
+                if (violation.isPresent()) {
+                    return violation;
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     private Optional<Violation> look(Lockstep<P> run) {
+        List<Under<P>> begun = underWay;
+        // where a claim throws, no good phases stay under way
+        underWay = List.of();
         List<Under<P>> still = new ArrayList<>();
-        if (!underWay.isEmpty() && assumed(protocol.spec().assumptions(), run)) {
-            for (Under<P> it : underWay) {
+        Optional<Violation> first = Optional.empty();
+        if (!begun.isEmpty() && assumed(protocol.spec().assumptions(), run)) {
+            for (Under<P> it : begun) {
                 GoodPhases.Link<P> link = it.links().get(it.next());
                 if (!assumed(link.conditions(), run)) {
                     continue;
                 }
                 Optional<Violation> violation = check(it.phases().nameOf(link), link, run);
                 if (violation.isPresent()) {
-                    // a run that goes on has no good phases under way
-                    underWay = new ArrayList<>();
-                    return violation;
-                }
-                if (it.next() + 1 < it.links().size()) {
+                    if (!goesOn) {
+                        return violation;
+                    }
+                    first = first.or(() -> violation);
+                } else if (it.next() + 1 < it.links().size()) {
                     still.add(new Under<>(it.phases(), it.links(), it.began(), it.next() + 1));
                 } else {
                     completed.putIfAbsent(it.phases().name(), new Span(it.began(), run.round() - 1));
@@ -109,7 +147,7 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
             }
         }
         underWay = still;
-        return Optional.empty();
+        return first;
     }
 
     /** The code of other terminations is not run, since it may throw where the watched claim does not. */

@@ -103,7 +103,7 @@ public record Trace(
                     run.checkOutputs();
                 }
                 violation = claims.check(run).or(() -> goodPhases.check(run));
-                if (violation.isEmpty() && schedule.start().isPresent()) {
+                if (violation.isEmpty() && schedule.start().isPresent() && done == 1) {
                     violation = goodPhases.checkAlone(run);
                 }
                 if (violation.isPresent() || done == schedule.rounds().size()) {
