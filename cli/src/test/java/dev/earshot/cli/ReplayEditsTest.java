@@ -104,6 +104,8 @@ class ReplayEditsTest {
             --hear 1:p0= | --hear 1:p0=: '' names no processes; write p0, p0,p2, p0..p3, all or none
             --show-processes none | --show-processes none: name at least one process
             --page ./run.json | './run.json' is named twice, and would be overwritten; name another file
+            --picture run.json | 'run.json' is named twice, and would be overwritten; name another file
+            --picture a --tagged a | 'a' is named twice, and would be overwritten; name another file
             """)
     void a_bad_option_is_refused_and_nothing_is_written(String option, String error) {
         Ran ran = replay("run.json --save new.json " + option);

@@ -67,8 +67,9 @@ final class ReplayOutputs {
     /** Refuses files that would overwrite the recording, or each other. */
     void check(Console console, Path recording) {
         List<Path> taken = new ArrayList<>(List.of(recording));
-        Stream.of(picture, tagged).filter(Objects::nonNull).forEach(taken::add);
-        for (Path file : Stream.of(page, save).filter(Objects::nonNull).toList()) {
+        // a trace may be tagged in place
+        Optional.ofNullable(tagged).ifPresent(taken::add);
+        for (Path file : Stream.of(picture, page, save).filter(Objects::nonNull).toList()) {
             if (taken.stream().anyMatch(other -> isSame(console.resolve(file), console.resolve(other)))) {
                 throw new InputException("'" + file + "' is named twice, and would be overwritten; name another file");
             }
