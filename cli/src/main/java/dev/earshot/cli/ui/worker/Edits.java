@@ -16,7 +16,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -58,7 +57,7 @@ final class Edits {
         return switch (form.choice("edit", Edit.class)) {
             case HEAR -> hear(place());
             case LIE -> lie(place(), form.text("value"));
-            case ALL -> preset((p, q) -> true);
+            case ALL -> replaced(Collections.nCopies(count(), Round.of(n, (p, q) -> true)));
             case CUT -> cut(process("process"));
             case SPLIT -> split(form.number("process", 1, n - 1));
             case RANDOM -> replaced(RandomRounds.draw(loaded.after(step(1) - 1), count(), form));
@@ -128,16 +127,13 @@ final class Edits {
             if (!text.isBlank()) {
                 lies.put(place, ValueText.of(loaded.lie(draft.offset() + step(1) - 1, text)));
             }
-            return new Round(hearing(round, place, true), lies);
+            return new Round(text.isBlank() ? round.matrix() : hearing(round, place, true), lies);
         });
     }
 
-    private Draft preset(BiPredicate<Integer, Integer> hears) {
-        return replaced(Collections.nCopies(count(), Round.of(n, hears)));
-    }
-
     private Draft split(int second) {
-        return preset((p, q) -> (p < second) == (q < second));
+        String matrix = Round.of(n, (p, q) -> (p < second) == (q < second)).matrix();
+        return changed(count(), round -> new Round(matrix, round.lies()));
     }
 
     /** Only what it sends to itself stays as it is. */
@@ -156,10 +152,16 @@ final class Edits {
         return draft.withRounds(rounds);
     }
 
+    /** The coins of later rounds move with them. */
     private Draft delete(int index) {
         List<Round> rounds = new ArrayList<>(draft.rounds());
         rounds.remove(index);
-        return draft.withRounds(rounds);
+        int deleted = draft.offset() + index;
+        List<Coin> tosses = draft.coins().stream()
+                .filter(coin -> coin.round() != deleted)
+                .map(coin -> coin.round() < deleted ? coin : new Coin(coin.round() - 1, coin.process(), coin.outcome()))
+                .toList();
+        return draft.withRounds(rounds).withChoices(draft.coordinators(), tosses);
     }
 
     /** New processes hear all and are heard by all. The parameters stay if the new group allows them. */

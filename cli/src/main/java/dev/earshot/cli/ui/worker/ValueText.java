@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class ValueText {
     private static final Pattern WORD = Pattern.compile("[^\\s,=\\[\\]{}\"]+");
 
+    /** Null in place of an {@code Optional}, where {@code -} is the empty one. */
+    private static final String NO_OPTIONAL = "null";
+
     private final String text;
     private final int n;
     private int at;
@@ -33,6 +36,11 @@ final class ValueText {
     private ValueText(String text, int n) {
         this.text = text;
         this.n = n;
+    }
+
+    /** The value of a field of this type. */
+    static String of(@Nullable Object value, Class<?> declared) {
+        return value == null && declared == Optional.class ? NO_OPTIONAL : of(value);
     }
 
     static String of(@Nullable Object value) {
@@ -58,7 +66,7 @@ final class ValueText {
     }
 
     /**
-     * The value of the type in a group of n; a generic type is taken to be integers.
+     * The value of the type in a group of n; a generic value is an integer, a boolean or a quoted string.
      *
      * @param what names the value in an error, as in {@code the input of p0}
      * @throws InputException if the text denotes none
@@ -80,10 +88,14 @@ final class ValueText {
             return type.kind() == Kind.OPTIONAL ? Optional.empty() : null;
         }
         at = before;
+        if (type.kind() == Kind.OPTIONAL && word().equals(NO_OPTIONAL)) {
+            return null;
+        }
+        at = before;
         return switch (type.kind()) {
             case BOOLEAN -> Boolean.valueOf(oneOf(List.of("false", "true")));
             case BYTE, SHORT, INT, LONG, BIG_INTEGER -> integer(type.kind());
-            case VARIABLE -> integer(Kind.INT);
+            case VARIABLE -> generic();
             case FLOAT -> Float.valueOf(real());
             case DOUBLE -> Double.valueOf(real());
             case STRING -> string();
@@ -103,6 +115,16 @@ final class ValueText {
                 yield integer(Kind.INT);
             }
         };
+    }
+
+    /** The kinds that a trace may have in its place. */
+    private Object generic() {
+        skipBlanks();
+        if (text.startsWith("\"", at)) {
+            return string();
+        }
+        boolean isFlag = text.startsWith("true", at) || text.startsWith("false", at);
+        return isFlag ? Boolean.valueOf(oneOf(List.of("false", "true"))) : integer(Kind.INT);
     }
 
     private Object present(ValueType type) {

@@ -1,0 +1,80 @@
+package dev.earshot.cli.ui.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.ui.worker.Wire.Call;
+import dev.earshot.cli.ui.worker.Wire.Task;
+import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.toy.ToyUniformVoting;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What an edit leaves as it is. */
+class EditsTest {
+    private final Tasks tasks = new Tasks(Console.ofProcess(Map.of()), "", step -> {});
+
+    private Draft edited(String created, String... edits) {
+        Draft draft = tasks.answer(new Call(Task.CREATE, Form.parse(created), List.of()))
+                .drafts()
+                .get(0);
+        for (String each : edits) {
+            draft = tasks.answer(new Call(Task.EDIT, Form.parse("edit=" + each), List.of(draft)))
+                    .drafts()
+                    .get(0);
+        }
+        return draft;
+    }
+
+    @Test
+    void coins_move_with_their_rounds_when_a_phase_is_deleted() {
+        Draft draft = edited(
+                "protocol=BenOr&n=4",
+                "add&count=4",
+                "coin&at=2&process=0&value=1",
+                "coin&at=4&process=1&value=0",
+                "coin&at=6&process=1&value=1",
+                "delete&at=3",
+                "delete&at=3");
+
+        assertThat(draft.coins()).containsExactly(new Draft.Coin(1, 0, true), new Draft.Coin(3, 1, true));
+    }
+
+    @Test
+    void a_split_keeps_the_lies() {
+        Draft draft = edited("protocol=AlteredAte&n=5", "lie&at=1&from=1&to=0&value=9", "split&at=1&process=2");
+
+        assertThat(draft.rounds().get(0).lies()).containsExactly(Map.entry(1, "9"));
+    }
+
+    @Test
+    void a_message_stays_lost_when_its_lie_is_taken_back() {
+        Draft draft = edited(
+                "protocol=AlteredAte&n=5",
+                "lie&at=1&from=1&to=0&value=9",
+                "hear&at=1&from=1&to=0",
+                "lie&at=1&from=1&to=0&value=");
+
+        assertThat(draft.rounds().get(0).hears(1)).isFalse();
+    }
+
+    @Test
+    void a_kept_run_keeps_generic_values_that_are_no_integers() {
+        Protocol<?> protocol = Protocol.of(ToyUniformVoting.class, Map.of());
+        for (List<Object> inputs : List.<List<Object>>of(List.of("1", "-"), List.of(true, false))) {
+            Schedule kept = new Schedule(
+                    protocol.type().getName(),
+                    Map.of(),
+                    inputs,
+                    List.of(),
+                    List.of(),
+                    List.of(HeardOfSets.complete(2)));
+
+            assertThat(new Loaded(protocol, Loaded.draft(protocol, kept), step -> {}).schedule(1))
+                    .isEqualTo(kept);
+        }
+    }
+}
