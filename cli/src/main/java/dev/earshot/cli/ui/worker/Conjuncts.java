@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains a false claim by its false conjuncts and their lines of source. */
@@ -74,8 +75,8 @@ final class Conjuncts {
             Protocol<P> protocol, Schedule schedule, String claim, int round) {
         for (GoodPhases<P> good : protocol.spec().terminations()) {
             if (good.name().equals(claim)) {
-                return good.links().stream()
-                        .map(link -> Trace.execute(protocol, schedule, good.nameOf(link)))
+                return names(good, schedule)
+                        .map(name -> Trace.execute(protocol, schedule, name))
                         .filter(trace -> trace.violation()
                                 .filter(it -> it.round() == round)
                                 .isPresent())
@@ -85,6 +86,14 @@ final class Conjuncts {
         Trace whole = Trace.execute(protocol, schedule, "");
         Violation violation = new Violation(claim, null, round, List.of(), "");
         return List.of(new Trace(whole.schedule(), whole.fields(), whole.states(), Optional.of(violation)));
+    }
+
+    /** The names under which a termination breaks. A counterexample to induction has that of its good round alone. */
+    static <P> Stream<String> names(GoodPhases<P> good, Schedule schedule) {
+        Stream<String> whole = good.links().stream().map(good::nameOf);
+        return schedule.start().isEmpty()
+                ? whole
+                : Stream.concat(whole, good.links().stream().map(GoodPhases.Link::reached));
     }
 
     /** Only Java files below the working directory are read, whatever a class file names. */
