@@ -57,7 +57,8 @@
     <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
     <micrometer.version>1.17.2</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
-    <preact.version>10.28.0</preact.version>
+    <!-- 10.28.0 drops rows of a list that grows (preactjs/preact#4975) -->
+    <preact.version>10.27.2</preact.version>
     <!-- the version that Micrometer uses -->
     <prometheus.version>1.7.0</prometheus.version>
     <selenium.version>4.53.0</selenium.version>
