@@ -5,7 +5,9 @@ import dev.earshot.cli.ui.worker.Draft;
 import dev.earshot.cli.ui.worker.Json;
 import dev.earshot.cli.ui.worker.Wire.Call;
 import dev.earshot.cli.ui.worker.Wire.Done;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class Job {
     private final Supplier<Child> children;
     private final Runnable changed;
+    /** The outcomes that {@link #resume} has set aside, by subject. */
+    private final Map<String, Done> aside = new HashMap<>();
     /** An idle child is kept, since it is warm. */
     private @Nullable Child child;
 
@@ -48,6 +52,28 @@ final class Job {
         thread.start();
         changed.run();
         return mine;
+    }
+
+    /** Turns to this subject, and begins the work unless it is done. The present outcome is set aside. */
+    synchronized void resume(String about, Call call) {
+        if (!running) {
+            aside.put(subject, outcome);
+        }
+        Done done = aside.remove(about);
+        if (done == null) {
+            start(about, call);
+            return;
+        }
+        cancel();
+        subject = about;
+        outcome = done;
+        id++;
+        changed.run();
+    }
+
+    /** What was set aside is about other classes. */
+    synchronized void outdate() {
+        aside.clear();
     }
 
     private static Done answer(Child worker, Call call) {

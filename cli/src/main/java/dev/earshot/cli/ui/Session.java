@@ -188,7 +188,7 @@ final class Session implements AutoCloseable {
         }
         Draft draft = branch(form).draft();
         if (verifying && !verification.subject().equals(draft.protocol())) {
-            verify(draft.protocol());
+            verification.resume(draft.protocol(), verifying(draft.protocol()));
         }
         int against = form.has("against") ? id(form, "against") : 0;
         boolean compares = against != branch(form).id
@@ -199,12 +199,17 @@ final class Session implements AutoCloseable {
     }
 
     private void verify(String protocol) {
-        verification.start(protocol, new Call(Task.VERIFY, Form.EMPTY.with("protocol", protocol), List.of()));
+        verification.start(protocol, verifying(protocol));
+    }
+
+    private static Call verifying(String protocol) {
+        return new Call(Task.VERIFY, Form.EMPTY.with("protocol", protocol), List.of());
     }
 
     /** Class files have changed: nothing that was computed from the old ones is shown again. */
     synchronized void reload() {
         search.forget();
+        verification.outdate();
         if (!verification.subject().isEmpty()) {
             verify(verification.subject());
         }
