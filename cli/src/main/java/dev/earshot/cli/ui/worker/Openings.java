@@ -24,7 +24,7 @@ import java.util.Optional;
 
 /** Makes the first draft of a branch, from an algorithm's name or from a kept run. */
 final class Openings {
-    /** The first of these that the algorithm allows is the size of a new run. */
+    /** The first of these that the algorithm allows is the size of a new run, preferably with no parameter 0. */
     private static final List<Integer> SIZES = List.of(3, 4, 5, 6, 7, 2, 1);
 
     private Openings() {}
@@ -39,10 +39,11 @@ final class Openings {
         ParameterOption given = new ParameterOption(
                 form.has("parameters") ? form.text("parameters").lines().toList() : List.of());
         InputException refusal = null;
+        Draft first = null;
         for (int n : form.has("n") ? List.of(form.number("n", 1, Draft.PROCESSES)) : SIZES) {
             try {
                 Protocol<?> protocol = Protocols.make(type, given.orSmallest(type, n), n);
-                return Loaded.draft(
+                Draft draft = Loaded.draft(
                         protocol,
                         new Schedule(
                                 type.getName(),
@@ -51,11 +52,19 @@ final class Openings {
                                 List.of(),
                                 List.of(),
                                 Collections.nCopies(protocol.rounds().size(), HeardOfSets.complete(n))));
+                // with f=0, the first lie or crash would break an assumption
+                if (!draft.parameters().containsValue(0)) {
+                    return draft;
+                }
+                first = first == null ? draft : first;
             } catch (InputException e) {
                 refusal = refusal == null ? e : refusal;
             }
         }
-        throw Objects.requireNonNull(refusal);
+        if (first == null) {
+            throw Objects.requireNonNull(refusal);
+        }
+        return first;
     }
 
     /** The run in a {@code file}, or in a {@code text} with a {@code name}; the answer says if the code has changed. */
