@@ -97,7 +97,8 @@ final class JunitSource {
         lines.append(
                 "Trace trace = Trace.execute(protocol, schedule" + (claim.isEmpty() ? "" : ", " + claim) + ");\n\n");
         if (!claim.isEmpty()) {
-            lines.append("// once the algorithm is repaired, expect Optional.empty()\n");
+            lines.append("// This passes while the run breaks the claim. For a regression test, which fails\n");
+            lines.append("// until the algorithm is repaired, expect Optional.empty() and rename the method.\n");
         }
         lines.append("assertEquals(" + optional(claim) + ", trace.violation().map(Violation::claim), trace::table);\n");
         if (claim.isEmpty()) {
