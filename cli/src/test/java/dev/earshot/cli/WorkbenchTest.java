@@ -127,6 +127,24 @@ class WorkbenchTest {
     }
 
     @Test
+    @Tag("slow")
+    void a_run_that_changes_static_state_says_so() throws IOException {
+        Javac.compiled(
+                folder,
+                "own.Unruly",
+                UNRULY.replace("int mode;", "int mode; static class Box { static int seen; }")
+                        .replace("System.out.print(\"chatter\");", "Box.seen++;"));
+        try (Served served = new Served(folder, "Unruly", "--classpath", "classes", "--no-verify")) {
+            assertThat(served.post("view", "branch=1&at=1").at("/view/sharing").asText(""))
+                    .isEmpty();
+            assertThat(served.post("edit", "branch=1&at=1&edit=hear&from=1&to=0")
+                            .at("/view/sharing")
+                            .asText())
+                    .contains("seen", "changed while processes ran");
+        }
+    }
+
+    @Test
     @Tag("heavy")
     void the_tenth_hang_is_shown_like_the_first_and_no_process_is_left() throws IOException {
         List<ProcessHandle> before = ProcessHandle.current().children().toList();

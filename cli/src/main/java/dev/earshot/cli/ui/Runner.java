@@ -61,7 +61,8 @@ final class Runner {
     }
 
     String export(Draft draft, Form form) {
-        return call(Task.EXPORT, known(draft) == null ? form : form.with("faulty", true), draft)
+        Fault fault = known(draft);
+        return call(Task.EXPORT, fault == null ? form : form.with("faulty", fault.step()), draft)
                 .text();
     }
 

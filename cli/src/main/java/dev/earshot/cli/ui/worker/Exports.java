@@ -24,7 +24,7 @@ final class Exports {
 
     private Exports() {}
 
-    /** The field {@code faulty} says that the code is known to hang in this run, or to end its process. */
+    /** The field {@code faulty} is a step in which the code is known to hang, or to end its process. */
     static Json of(Loaded loaded, Form form) {
         Protocol<?> protocol = loaded.protocol();
         Format format = form.choice("format", Format.class);
@@ -34,8 +34,7 @@ final class Exports {
             }
             return file(
                     protocol.name() + ".itf.json",
-                    ItfWriter.write(
-                            protocol, loaded.schedule(loaded.draft().rounds().size())));
+                    ItfWriter.write(protocol, loaded.failingIn(form.number("faulty", 0, Draft.ROUNDS))));
         }
         RunView run = loaded.executed();
         return switch (format) {

@@ -4,6 +4,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Lockstep;
@@ -32,6 +33,7 @@ final class Loaded {
     private final Schedule setup;
 
     private @Nullable RunView executed;
+    private @Nullable String sharing;
 
     /** @throws InputException if the draft does not fit the class */
     Loaded(Protocol<?> protocol, Draft draft, IntConsumer progress) {
@@ -138,9 +140,31 @@ final class Loaded {
     /** The whole run, executed on first use. */
     RunView executed() {
         if (executed == null) {
+            Lockstep<?> before = protocol.sharesNothing() ? null : after(0);
             executed = RunView.execute(protocol, schedule(draft.rounds().size()), progress);
+            try {
+                Optional.ofNullable(before).ifPresent(Lockstep::refuseSharing);
+            } catch (ProtocolException e) {
+                sharing = e.getMessage();
+            }
         }
         return executed;
+    }
+
+    /** What the processes were seen to share besides messages when the run was executed. */
+    @Nullable
+    String sharing() {
+        return sharing;
+    }
+
+    /** The whole run, without executing this step or a later one: there, every lie to one who hears counts as told. */
+    Schedule failingIn(int step) {
+        List<HeardOfSets> rounds =
+                new ArrayList<>(schedule(Math.max(0, step - 1)).rounds());
+        while (rounds.size() < draft.rounds().size()) {
+            rounds.add(transmission(null, rounds.size()));
+        }
+        return setup.withRounds(rounds);
     }
 
     /** The first rounds, with those of their lies that can be told. */
@@ -167,26 +191,28 @@ final class Loaded {
         Lockstep<?> run = setup.start(protocol);
         for (int i = 0; i < count; i++) {
             progress.accept(i + 1);
-            rounds.add(transmission(run, draft.rounds().get(i)));
+            run.send();
+            rounds.add(transmission(run, i));
             run.step(rounds.get(i));
         }
         return run;
     }
 
     /** A lie rests while its message is lost, not sent, or the same: the next edit may bring it back. */
-    private HeardOfSets transmission(Lockstep<?> run, Draft.Round round) {
+    private HeardOfSets transmission(@Nullable Lockstep<?> run, int index) {
         int n = draft.n();
-        run.send();
+        Draft.Round round = draft.rounds().get(index);
         List<HeardOfSets.Altered> altered = new ArrayList<>();
         round.lies().forEach((place, text) -> {
             Pid from = Pid.of(place % n);
             Pid to = Pid.of(place / n);
             try {
-                Object lie = lie(run.round(), text);
+                Object lie = lie(draft.offset() + index, text);
                 if (round.hears(place)
-                        && run.sent(from, to)
-                                .filter(sent -> Content.differ(sent, lie))
-                                .isPresent()) {
+                        && (run == null
+                                || run.sent(from, to)
+                                        .filter(sent -> Content.differ(sent, lie))
+                                        .isPresent())) {
                     altered.add(new HeardOfSets.Altered(to, from, lie));
                 }
             } catch (InputException e) {

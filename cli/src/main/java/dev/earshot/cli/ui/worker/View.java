@@ -76,6 +76,7 @@ final class View {
                             Json.of("first", window.firstStep()).and("last", Math.min(window.lastStep(), run.last())))
                     .and("executed", run.last())
                     .and("thrown", thrown(run))
+                    .and("sharing", loaded.sharing())
                     .and("truths", truths(run))
                     .and("state", at > run.last() ? null : state(run.steps().get(at)));
         }

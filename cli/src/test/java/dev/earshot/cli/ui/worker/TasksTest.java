@@ -143,6 +143,31 @@ class TasksTest {
     }
 
     @Test
+    void a_run_that_fails_in_a_round_is_saved_with_its_lies_and_without_executing_that_round() throws IOException {
+        create("protocol=AlteredAte&n=5");
+        edit("add&count=2", "lie&at=1&from=1&to=0&value=9", "lie&at=2&from=2&to=0&value=8");
+        List<Integer> begun = new ArrayList<>();
+
+        Done saved = new Tasks(Console.ofProcess(Map.of()), "", begun::add)
+                .answer(new Call(Task.EXPORT, Form.parse("format=itf&faulty=2"), List.of(draft)));
+
+        assertThat(begun).containsExactly(0, 1);
+        String text = new ObjectMapper().readTree(saved.text()).get("text").asText();
+        assertThat(call(Task.READ, Form.EMPTY.with("name", "saved").with("text", text))
+                        .drafts())
+                .containsExactly(draft);
+    }
+
+    @Test
+    void a_new_run_has_room_for_a_fault_unless_the_user_wants_none() {
+        create("protocol=PhaseKing");
+        assertThat(draft.n()).isEqualTo(5);
+        assertThat(draft.parameters()).containsEntry("f", 1);
+        create("protocol=PhaseKing&parameters=f%3D0");
+        assertThat(draft.n()).isEqualTo(3);
+    }
+
+    @Test
     void an_edited_state_says_which_invariants_it_satisfies() throws IOException {
         create("protocol=OneThirdRule");
         edit("add&count=2", "detach&at=2");
