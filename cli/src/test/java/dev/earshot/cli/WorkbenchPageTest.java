@@ -19,6 +19,13 @@ import org.openqa.selenium.Keys;
 @Tag("slow")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class WorkbenchPageTest {
+    private static final String REORDERED = """
+            return import(new URL('preact.js', location.href)).then(({ h, render }) => {
+              const list = document.createElement('div');
+              for (const rows of ['abefgc', 'egdacf']) render(h('ul', null, [...rows].map((key) => h('li', { key }, key))), list);
+              return list.textContent;
+            })""";
+
     private static Browser browser;
 
     @TempDir
@@ -121,6 +128,9 @@ class WorkbenchPageTest {
             assertThat(browser.text("#claims")).contains("<img src=x> decides before another");
             assertThat(browser.script("return document.querySelectorAll('img, image').length"))
                     .isEqualTo(0L);
+            assertThat(browser.script(REORDERED))
+                    .as("the rows of a list that was reordered and grew")
+                    .isEqualTo("egdacf");
             browser.keys("n", "n", "k");
             assertThat(browser.text("#step h2")).isEqualTo("Round 2 · Vote");
             assertThat(browser.errors()).isEmpty();
@@ -152,6 +162,12 @@ class WorkbenchPageTest {
             browser.type("x of p0", "999");
             assertThat(browser.text("#invariants")).contains("It breaks: values are inputs");
             browser.press("Undo");
+            browser.choose("Goal", "breaks irrevocability");
+            served.post("create", "protocol=OneThirdRule");
+            served.post("view", "branch=1&at=0");
+            assertThat(served.post("status", "").at("/verification/outcome/claims"))
+                    .as("the verdicts after a visit to another algorithm")
+                    .isNotEmpty();
 
             try (Stream<Path> files = Files.list(next.resolve("classes/tutorial"))) {
                 for (Path file : files.toList()) {
@@ -164,6 +180,8 @@ class WorkbenchPageTest {
 
             browser.find("//*[@id='invariants']/p[contains(., 'It breaks: a decision has two thirds behind it')]");
             browser.find("//*[@id='verdicts']//summary[contains(., '✓ all')]");
+            assertThat(browser.find("[aria-label=Goal]").getDomProperty("value"))
+                    .isEqualTo("breaks irrevocability");
             assertThat(served.post("status", "").get("loads").asInt()).isPositive();
         }
     }

@@ -42,23 +42,26 @@ function row(view, truth) {
     truth.witnesses && why(truth));
 }
 
+const rank = (truth) => (truth.broken ? 0 : truth.kind === 'invariant' ? 2 : 1);
+
 export function claims(view) {
   const broken = view.truths?.filter((truth) => truth.broken) ?? [];
   return view.truths && panel('claims', 'Claims in this run',
     view.truths.length === 0 && p({ class: 'muted' }, 'The algorithm has no specification.'),
     p({ class: 'spoken', role: 'status' }, `${stepName(view, view.at)}; broken in this run: ${broken.map((truth) => truth.name).join(', ') || 'nothing'}`),
     isOutside(view) && p({ class: 'bad' }, 'The run leaves what is assumed. A claim that breaks from there on is not refuted.'),
-    ul({ class: 'rows' }, [...broken, ...view.truths.filter((truth) => !truth.broken)].map((truth) => row(view, truth))));
+    ul({ class: 'rows' }, [...view.truths].sort((a, b) => rank(a) - rank(b)).map((truth) => row(view, truth))),
+    p({ class: 'muted' }, 'One mark for each round: ✓ true, ✗ false, ! threw, – not reached, · does not apply'));
 }
 
 export function searching(view) {
   const { running, subject, outcome } = state.search;
-  const index = Math.min(state.goal, view.goals.length - 1);
-  const said = running ? 'searching…' : outcome.text ?? outcome.error;
+  const chosen = view.goals.find((goal) => goal.label === state.goal) ?? view.goals[0];
+  const said = running ? 'searching…' : state.searched === view.name && (outcome.text ?? outcome.error);
   return panel('search', `Find a run from ${stepName(view, view.at)} that…`,
     div({ class: 'line' },
-      choice('Goal', index, view.goals.map((goal, i) => [i, goal.label]), (goal) => set({ goal: Number(goal) })),
-      running ? action('Cancel', cancel) : action('Find', () => search(view.goals[index]), { class: 'primary' })),
+      choice('Goal', chosen.label, view.goals.map(({ label }) => [label, label]), (goal) => set({ goal })),
+      running ? action('Cancel', cancel) : action('Find', () => search(chosen), { class: 'primary' })),
     p({ role: 'status' }, said && [span({ class: 'muted' }, `${subject}: `), said, ' ',
       outcome.found && action('Open it', showFound, { class: 'link' })]));
 }

@@ -3,7 +3,7 @@ import { render } from './preact.js';
 import { addRounds, ask, edit, goTo, listen, move, onChange, open, save, set, showLibrary, state } from './store.js';
 import { action, choice, stepName, tags } from './parts.js';
 import { claims, searching, verdicts } from './claims.js';
-import { picture } from './picture.js';
+import { isBroad, picture } from './picture.js';
 import { round } from './round.js';
 import { setup, states } from './states.js';
 
@@ -18,6 +18,8 @@ function toolbar() {
   const formats = [['itf', 'ITF'], ['svg', 'SVG'], ['junit', 'JUnit'], ['html', 'HTML']];
   return header(
     h1('Earshot', state.view && span(` ${state.view.name}`)),
+    state.view && action([{ name: 'n', value: state.view.n }, ...state.view.parameters].map(({ name, value }) => `${name}=${value}`).join(' '),
+      () => goTo(0), { id: 'group', class: 'link', title: 'Set n, parameters and inputs. Key: g' }),
     action('Open…', showLibrary, { title: 'Key: o' }),
     branch && div({ class: 'group' },
       action('Undo', () => ask('undo'), { off: !branch.undo, title: 'Key: Ctrl+Z' }),
@@ -78,7 +80,8 @@ function page() {
     toolbar(),
     current() && branches(),
     problem(),
-    view ? main({ class: `${state.wide ? 'wide' : ''} ${view.n > 9 ? 'many' : ''}` },
+    view?.sharing && p({ class: 'problem', id: 'sharing' }, strong('✗ This run cannot be trusted: '), view.sharing),
+    view ? main({ class: `${state.wide ? 'wide' : isBroad(view) ? 'broad' : ''} ${view.n > 9 ? 'many' : ''}` },
       div({ class: 'run' }, picture(view)),
       aside({ 'aria-label': 'This step' }, view.at === 0 ? setup(view) : round(view), searching(view), states(view)),
       !state.wide && aside({ 'aria-label': 'Claims' }, verdicts(), claims(view)))
@@ -126,6 +129,7 @@ onChange(() => {
 });
 document.body.replaceChildren();
 document.addEventListener('keydown', pressed);
+addEventListener('resize', () => set({}));
 await ask('view', Object.fromEntries(new URLSearchParams(location.hash.slice(1))));
 if (!state.branch) showLibrary();
 listen();

@@ -4,6 +4,9 @@ import { action, field, stepName, tags } from './parts.js';
 
 const { caption, div, h3, input, p, span, table, tbody, td, th, thead, tr } = tags;
 
+const SMALLEST = 0.8; // the scale at which the diagram's text is still legible
+const BESIDE = 800; // the pixels that the two other columns and all margins take
+
 function clicked({ target }) {
   const step = target.closest('[data-step]');
   const pair = target.closest('[data-from]');
@@ -43,7 +46,17 @@ function insert(element, svg) {
 /** The diagram fills its column, as far as its text stays legible. */
 function fit(svg) {
   const width = Number(svg.getAttribute('width'));
-  Object.assign(svg.style, { width: '100%', height: 'auto', minWidth: `${0.8 * width}px`, maxWidth: `${1.3 * width}px` });
+  Object.assign(svg.style, { width: '100%', height: 'auto', minWidth: `${SMALLEST * width}px`, maxWidth: `${1.3 * width}px` });
+}
+
+let widest = { of: '', width: 0 };
+
+/** Whether the diagram needs the claims' column too. Its greatest width counts, so that edits do not move panels to and fro. */
+export function isBroad(view) {
+  const of = `${state.branch} ${view.n}`;
+  const width = Number(view.diagram?.match(/ width="(\d+)"/)[1] ?? 0);
+  widest = { of, width: Math.max(width, widest.of === of ? widest.width : 0) };
+  return SMALLEST * widest.width > innerWidth - BESIDE;
 }
 
 /** Scrolls the diagram alone, and only up or down. */
@@ -97,7 +110,8 @@ export function picture(view) {
         compared && div(h3(`Branch ${state.against}`), diagram(view.otherDiagram, view.at, { id: 'other' }))),
       last < view.executed
         ? action('↓ Later rounds', () => goTo(last + 1), { class: 'more' })
-        : p({ class: 'muted' }, `Click ${view.n > 9 ? '' : 'an arrow, or '}a cell of the matrix, to lose or deliver a message.`)),
+        : p({ class: 'muted' }, `Click ${view.n > 9 ? '' : 'an arrow, or '}a cell of the matrix, to lose or deliver a message. `,
+          'Keys: j k step, m matrix, n new round, b branch, o open, w wide.')),
     compared && comparison(view),
   ];
 }

@@ -5,7 +5,7 @@ export const state = {
   branches: [], branch: 0, against: 0, view: null, fault: null, loads: 0, // the server's last answer
   search: { outcome: {} }, verification: { outcome: {} },
   explained: {}, library: null, error: '', note: '', pending: 0, lost: false, ready: false,
-  wide: false, onward: false, pair: 0, process: 0, second: null, predicate: '', goal: 0, awaited: null, // choices in the page
+  wide: false, onward: false, pair: 0, process: 0, second: null, predicate: '', goal: '', awaited: null, searched: '', // choices in the page
 };
 
 let draw = () => {};
@@ -65,6 +65,7 @@ export const cancel = () => post('cancel').catch((error) => set({ error: error.m
 
 export const search = (goal) => inTurn(async () => {
   const subject = `from ${stepName(state.view, state.view.at)} of branch ${state.branch}, ${goal.label}`;
+  state.searched = state.view.name;
   state.awaited = (await post('search', { ...place(), ...goal, subject })).id;
   openFound();
 });

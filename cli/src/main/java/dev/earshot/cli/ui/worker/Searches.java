@@ -8,6 +8,7 @@ import dev.earshot.verifier.explore.Continuations;
 import dev.earshot.verifier.explore.answer.Continuation;
 import dev.earshot.verifier.explore.question.Goal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Asks the explorer for a run from a step of the draft. */
@@ -20,10 +21,12 @@ final class Searches {
 
     private Searches() {}
 
-    /** What can be asked, as the fields of a request with a label. */
+    /** What can be asked, as the fields of a request with a label. Invariants come after the other claims. */
     static List<Json> goals(Protocol<?> protocol) {
         List<Json> goals = new ArrayList<>();
-        for (Claim<?> claim : protocol.spec().claims()) {
+        List<Claim<?>> claims = new ArrayList<>(protocol.spec().claims());
+        claims.sort(Comparator.comparing(claim -> claim.kind() == Claim.Kind.INVARIANT));
+        for (Claim<?> claim : claims) {
             boolean reach = claim.kind() == Claim.Kind.REACHABLE;
             goals.add(goal(reach ? "reach" : "break", claim.name(), (reach ? "reaches " : "breaks ") + claim.name()));
         }
