@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -30,6 +31,11 @@ import org.jspecify.annotations.NullMarked;
 final class Integers {
     /** A constant this close to the end of a range counts as the end: comparisons are normalised by adding to it. */
     private static final long CLOSE = 8;
+
+    private static final String WITHIN = " is within ";
+    private static final String LIMITS = "what engines accept";
+    private static final Pattern LABEL =
+            Pattern.compile(".+" + WITHIN + "((?i:byte|short|int|integer|long)|" + LIMITS + ")");
 
     /** That the values of a function are in a range that ends at {@code largest}. */
     private record Range(Function function, long largest, Labelled premise) {}
@@ -57,14 +63,14 @@ final class Integers {
                         range.low().longValueExact(),
                         range.high().longValueExact(),
                         cell.term(),
-                        " is within " + cell.type().getSimpleName(),
+                        WITHIN + cell.type().getSimpleName(),
                         cell::everywhere);
             }
         }
     }
 
     private void addLimit(Function constant, long least, long largest) {
-        add(constant, least, largest, Terms.apply(constant), " is within what engines accept", it -> it);
+        add(constant, least, largest, Terms.apply(constant), WITHIN + LIMITS, it -> it);
     }
 
     private void add(Function function, long least, long largest, Term value, String what, UnaryOperator<Term> closed) {
@@ -92,6 +98,11 @@ final class Integers {
         List<Labelled> hypotheses = new ArrayList<>(sequent.hypotheses());
         near.stream().filter(range -> spoken.contains(range.function())).forEach(it -> hypotheses.add(it.premise()));
         return new Sequent(sequent.name(), hypotheses, sequent.goal());
+    }
+
+    /** Whether the premise is one that {@link #withRanges} adds. */
+    static boolean isRange(Labelled premise) {
+        return LABEL.matcher(premise.label()).matches();
     }
 
     private long largestConstant(Term formula) {

@@ -103,6 +103,19 @@ public final class Obligations {
         return List.copyOf(made.obligations);
     }
 
+    /**
+     * The ranges of integers that a proof of the obligation may use. They are not among its {@link Obligation#consistent}
+     * premises, since their constants blind the search for a group that satisfies these; but they may contradict them.
+     */
+    public static List<Labelled> ranges(Obligation obligation) {
+        return obligation.alternatives().stream()
+                .flatMap(sequent -> sequent.hypotheses().stream())
+                .filter(premise ->
+                        Integers.isRange(premise) && !obligation.consistent().contains(premise))
+                .distinct()
+                .toList();
+    }
+
     private int next(int round) {
         return (round + 1) % system.rounds().size();
     }

@@ -44,6 +44,7 @@ public final class Session {
     private final Map<Term, List<Known>> known = new HashMap<>();
 
     private final Memo<List<Labelled>, Possibility> possible = new Memo<>(this::findPossible);
+    private final Memo<List<Labelled>, Boolean> contradictory = new Memo<>(this::isContradictory);
 
     /** Questions about this algorithm, answered by this prover. */
     public Session(TransitionSystem system, Prover prover) {
@@ -196,12 +197,20 @@ public final class Session {
 
     /** Whether some group satisfies the premises of the obligation. */
     public Possibility possibility(Obligation obligation) {
-        return possibility(obligation.consistent());
+        List<Labelled> ranges = Obligations.ranges(obligation);
+        List<Labelled> all = new ArrayList<>(obligation.consistent());
+        all.addAll(ranges);
+        // a group may satisfy the premises only with an integer that its type does not have
+        return !ranges.isEmpty() && contradictory.of(all) ? Possibility.NONE : possibility(obligation.consistent());
     }
 
     /** Whether some group satisfies all of these. */
     public Possibility possibility(List<Labelled> premises) {
         return possible.of(premises);
+    }
+
+    private boolean isContradictory(List<Labelled> premises) {
+        return prover.contradictory("premises", withFirstProcesses(premises));
     }
 
     private Possibility findPossible(List<Labelled> premises) {

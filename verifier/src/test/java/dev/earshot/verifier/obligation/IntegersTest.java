@@ -12,9 +12,12 @@ import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.session.SmallestGroups;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -135,6 +138,27 @@ class IntegersTest {
                 .extracting(each ->
                         new Prover(Settings.USUAL).glance(each.alternatives().get(0)))
                 .isNotInstanceOf(Outcome.Proved.class);
+    }
+
+    @Test
+    void a_premise_that_no_value_of_the_type_meets_is_contradictory() {
+        assertThat(possibility(g -> g.forAll(p -> p.narrow - 1 >= Short.MAX_VALUE)))
+                .isEqualTo(Session.Possibility.NONE);
+        assertThat(possibility(g -> g.forAll(p -> p.narrow == Short.MAX_VALUE))).isEqualTo(Session.Possibility.SEEN);
+    }
+
+    private static Session.Possibility possibility(StateClaim<Numbers> start) {
+        TransitionSystem system = Reader.create()
+                .read(Protocol.of(
+                        Numbers::new,
+                        spec -> spec.termination("from").from("start", start).then("false", g -> g.n() == 7)))
+                .orElseThrow();
+        Prover prover = new Prover(Settings.USUAL);
+        Session session = new Session(system, prover, SmallestGroups.of(prover, system));
+        return session.possibility(session.obligations().stream()
+                .filter(each -> each.kind() == Obligation.Kind.LINK)
+                .findFirst()
+                .orElseThrow());
     }
 
     @Test
