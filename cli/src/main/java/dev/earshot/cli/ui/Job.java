@@ -110,6 +110,13 @@ final class Job {
         changed.run();
     }
 
+    synchronized void rename(String about) {
+        if (!about.equals(subject)) {
+            subject = about;
+            changed.run();
+        }
+    }
+
     synchronized String subject() {
         return subject;
     }

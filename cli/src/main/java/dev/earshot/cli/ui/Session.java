@@ -14,10 +14,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /** Answers the page's requests, in JSON. A request names its branch and step, so several tabs can share a session. */
 final class Session implements AutoCloseable {
@@ -43,6 +45,14 @@ final class Session implements AutoCloseable {
         VERIFY
     }
 
+    /** A search, and the run that it continues. */
+    private record Asked(String subject, Branch branch, Draft from) {
+        String described() {
+            boolean isCurrent = branch.draft().first(from.rounds().size()).equals(from);
+            return isCurrent ? subject : "before the branch was edited, " + subject;
+        }
+    }
+
     /** A small heap is soon exhausted by code that never stops allocating. */
     private static final List<String> IMPATIENT = List.of("-Dearshot.call.seconds=3", "-Xmx1g");
 
@@ -62,6 +72,8 @@ final class Session implements AutoCloseable {
     private final AtomicReference<CompletableFuture<Boolean>> news = new AtomicReference<>(new CompletableFuture<>());
     /** What the next view tells the user once. */
     private String note = "";
+
+    private Optional<Asked> asked = Optional.empty();
 
     /** @param verifying whether algorithms are verified without being asked */
     Session(Console console, List<Path> classPath, KeptRuns kept, boolean verifying) {
@@ -87,6 +99,8 @@ final class Session implements AutoCloseable {
             search.cancel();
             return "{}";
         }
+        // the worker's refusal would be taken for a fault of the code, and remembered
+        Stream.of("at", "then").filter(form::has).forEach(step -> form.number(step, 0, Draft.ROUNDS));
         return inTurn(route, form);
     }
 
@@ -131,7 +145,9 @@ final class Session implements AutoCloseable {
                 runner.call(Task.EXPLAIN, form, branch(form).draft()).text();
             case EXPORT -> runner.export(branch(form).draft(), form);
             case SEARCH -> {
-                Call call = new Call(Task.SEARCH, form, List.of(branch(form).draft()));
+                Draft draft = branch(form).draft();
+                asked = Optional.of(new Asked(form.text("subject"), branch(form), draft.first(id(form, "at"))));
+                Call call = new Call(Task.SEARCH, form, List.of(draft));
                 yield Json.of("id", search.start(form.text("subject"), call)).toString();
             }
             case VERIFY -> {
@@ -177,6 +193,7 @@ final class Session implements AutoCloseable {
     }
 
     private String view(Form form) {
+        asked.map(Asked::described).ifPresent(search::rename);
         boolean isOpen = form.has("branch") && branches.has(id(form, "branch"));
         if (!isOpen && branches.latest() > 0) {
             return shown(branches.get(branches.latest()), form);
@@ -195,7 +212,8 @@ final class Session implements AutoCloseable {
                 && branches.has(against)
                 && branches.get(against).draft().protocol().equals(draft.protocol());
         json.and("branch", branch(form).id).and("against", compares ? against : 0);
-        return runner.view(json, draft, compares ? branches.get(against).draft() : null, form);
+        Form placed = form.with("at", id(form, "at"));
+        return runner.view(json, draft, compares ? branches.get(against).draft() : null, placed);
     }
 
     private void verify(String protocol) {

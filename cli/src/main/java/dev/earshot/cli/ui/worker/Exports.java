@@ -2,6 +2,7 @@ package dev.earshot.cli.ui.worker;
 
 import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.diagram.Cell;
 import dev.earshot.specs.diagram.Diagram;
 import dev.earshot.specs.diagram.RunPage;
 import dev.earshot.specs.diagram.RunView;
@@ -12,6 +13,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes the whole run as the text of a file, which the browser saves. */
 final class Exports {
@@ -51,9 +53,35 @@ final class Exports {
 
     /** The run up to a violation, preferably one that begins in its last step. */
     private static Trace trace(Protocol<?> protocol, RunView run) {
+        Trace trace = executed(protocol, run);
+        RunView again = RunView.of(trace);
+        for (int i = 0; i <= again.last(); i++) {
+            if (i > run.last() || !values(again, i).equals(values(run, i))) {
+                throw new InputException("the code does something else when this run is executed again, so the file"
+                        + " would hold another run; save it as SVG or HTML, and use coin() for chance");
+            }
+        }
+        return trace;
+    }
+
+    private static List<List<String>> values(RunView run, int step) {
+        return run.steps().get(step).cells().stream().map(Cell::values).toList();
+    }
+
+    /** Those under which the claim or termination breaks. */
+    private static Stream<String> names(Protocol<?> protocol, Truth truth, RunView run) {
+        return protocol.spec().terminations().stream()
+                .filter(good -> good.name().equals(truth.name()))
+                .findFirst()
+                .map(good -> Conjuncts.names(good, run.schedule()))
+                .orElseGet(() -> Stream.of(truth.name()));
+    }
+
+    private static Trace executed(Protocol<?> protocol, RunView run) {
         return run.steps().get(run.last()).truths().stream()
                 .filter(truth -> truth.isBroken() && truth.status() == Truth.Status.FALSE)
-                .map(truth -> Trace.execute(protocol, run.schedule(), truth.name()))
+                .flatMap(truth -> names(protocol, truth, run))
+                .map(name -> Trace.execute(protocol, run.schedule(), name))
                 .filter(trace -> trace.violation().isPresent() && isWhole(trace, run))
                 .findFirst()
                 .orElseGet(() -> Trace.execute(protocol, run.schedule()));

@@ -1,5 +1,6 @@
 package dev.earshot.cli.ui.worker;
 
+import dev.earshot.cli.console.Assumed;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.itf.ItfWriter;
@@ -93,6 +94,8 @@ final class JunitSource {
 
     private static String checks(Protocol<?> protocol, Trace trace) {
         StringBuilder lines = new StringBuilder();
+        Assumed.broken(protocol, trace.schedule())
+                .ifPresent(broken -> lines.append("// " + quoted(broken + Assumed.CONSEQUENCE) + "\n"));
         String claim = trace.violation().map(it -> quoted(it.claim())).orElse("");
         lines.append(
                 "Trace trace = Trace.execute(protocol, schedule" + (claim.isEmpty() ? "" : ", " + claim) + ");\n\n");

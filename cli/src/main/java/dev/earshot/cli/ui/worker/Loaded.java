@@ -118,7 +118,8 @@ final class Loaded {
         for (List<Object> state : states) {
             Map<String, String> fields = new HashMap<>();
             for (int i = 0; i < state.size(); i++) {
-                fields.put(protocol.fields().names().get(i), ValueText.of(state.get(i)));
+                Class<?> declared = protocol.fields().fields().get(i).getType();
+                fields.put(protocol.fields().names().get(i), ValueText.of(state.get(i), declared));
             }
             texts.add(Map.copyOf(fields));
         }

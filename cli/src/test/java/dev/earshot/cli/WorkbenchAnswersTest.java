@@ -1,0 +1,38 @@
+package dev.earshot.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the workbench remembers is not taken for an answer about another run. */
+@Tag("slow")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class WorkbenchAnswersTest {
+    private static String subject(Served served) throws IOException {
+        return served.post("status", "").at("/search/subject").asText();
+    }
+
+    @Test
+    void a_bad_step_leaves_no_fault_and_a_search_says_if_its_run_was_edited(@TempDir Path folder) throws IOException {
+        try (Served served = new Served(folder, "OneThirdRule", "--no-verify")) {
+            assertThat(served.post("view", "branch=1&at=20000").path("error").asText())
+                    .isEqualTo("at is '20000'; give a whole number from 0 to 10000");
+            assertThat(served.post("view", "branch=1").has("error")).isTrue();
+            assertThat(served.post("view", "branch=1&at=1").has("fault")).isFalse();
+
+            served.post("search", "branch=1&at=0&aim=decide&label=all&subject=all");
+            served.post("cancel", "");
+            served.post("edit", "branch=1&at=1&edit=hear&from=0&to=1");
+            assertThat(subject(served)).isEqualTo("all");
+            served.post("edit", "branch=1&at=0&edit=input&process=0&value=7");
+            assertThat(subject(served)).isEqualTo("before the branch was edited, all");
+            served.post("undo", "branch=1&at=0");
+            assertThat(subject(served)).isEqualTo("all");
+        }
+    }
+}
