@@ -357,11 +357,11 @@ class VerdictTest {
         List<String> notes = verified(Cautious.class).notes();
 
         assertThat(notes)
-                .hasSize(3)
-                .element(0, as(InstanceOfAssertFactories.STRING))
+                .hasSize(4)
+                .element(1, as(InstanceOfAssertFactories.STRING))
                 .isEqualTo(
                         "5 of 6 branches of send and update can be taken from a state that satisfies the invariants");
-        assertThat(notes.get(1))
+        assertThat(notes.get(2))
                 .matches("VerdictTest\\.java:\\d+ in round Count: the code never goes where steps\\(p\\) < 0;"
                         + " that is impossible for every n");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Global;
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.PidMap;
@@ -39,6 +40,8 @@ class RefusalAdviceTest {
                     Outbox.class,
                     Global.class,
                     Spec.class,
+                    Spec.Proof.class,
+                    GoodPhases.class,
                     Round.class,
                     PidSet.class,
                     PidMap.class,
