@@ -113,7 +113,9 @@ class GivenTest {
                 .singleElement()
                 .satisfies(claim -> assertThat(claim.verdict().toString())
                         .startsWith("Unknown")
-                        .contains("it is false in an initial state, of 1 process: "));
+                        .contains("it is false in an initial state, of 1 process"))
+                .satisfies(claim ->
+                        assertThat(claim.diagnosis().orElseThrow().lines()).anyMatch(line -> line.contains("x=0")));
     }
 
     @Test
