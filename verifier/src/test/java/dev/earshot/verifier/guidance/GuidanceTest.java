@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 
 /** Guidance gives proofs that are not found without it, and none of a false claim. */
 class GuidanceTest {
-    private static final Effort EFFORT = new Effort(300_000, 500_000);
+    private static final Effort EFFORT = new Effort(600_000, 600_000);
 
     private final Prover prover = new Prover(new Settings(
             Settings.USUAL.attempts().stream()
