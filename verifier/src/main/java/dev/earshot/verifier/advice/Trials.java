@@ -20,7 +20,7 @@ final class Trials {
     /** About two seconds, less than most verifications take. */
     private static final long BUDGET = 6_000_000;
 
-    private static final long PER_CHECK = 400_000;
+    private static final long PER_CHECK = 800_000;
     private static final int LARGEST = 4;
     /** Larger groups are not searched, even if the constraints allow no smaller one. */
     private static final int SEARCHED = 9;
@@ -46,7 +46,7 @@ final class Trials {
     }
 
     private static Effort limited(Effort effort) {
-        return new Effort(Math.min(PER_CHECK, effort.perCheck()), Math.min(2 * PER_CHECK, effort.perSequent()));
+        return new Effort(Math.min(PER_CHECK, effort.perCheck()), Math.min(PER_CHECK, effort.perSequent()));
     }
 
     /** Whether another trial may start. */
