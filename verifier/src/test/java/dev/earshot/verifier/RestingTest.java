@@ -8,7 +8,6 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
-import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.bytecode.Reader;
@@ -104,7 +103,7 @@ class RestingTest {
     @Test
     void what_rests_on_an_assumption_that_is_not_shown_possible_is_one_line() {
         Report report = verified(spec -> {
-            spec.assume(PerRound.synchronousCrash(p -> p.n() - 1));
+            spec.assume("one survives", g -> g.exists(q -> g.alive(q) && g.forAll(p -> g.heard(p, q))));
             spec.invariant("steps are counted", g -> g.forAll(p -> p.steps >= 0));
             spec.property("and are more than minus two", g -> g.forAll(p -> p.steps > -2));
         });
@@ -200,7 +199,7 @@ class RestingTest {
     @Test
     void that_an_invariant_about_who_is_alive_is_missing_is_said() {
         Report report = verified(spec -> {
-            spec.assume(PerRound.synchronousCrash(p -> p.n() - 1));
+            spec.assume("one survives", g -> g.exists(q -> g.alive(q) && g.forAll(p -> g.heard(p, q))));
             spec.invariant("steps are counted", g -> g.forAll(p -> p.steps >= 0));
         });
 

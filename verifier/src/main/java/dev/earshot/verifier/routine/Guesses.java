@@ -137,6 +137,7 @@ final class Guesses {
     /** Whether an invariant that the author did not state is one of the bounds. */
     static boolean isBound(StatedClaim found) {
         return found.guidance().using().isPresent()
+                && found.at().stream().noneMatch(at -> Survivors.countsAlive(at.formula()))
                 && found.at().stream()
                         .anyMatch(at -> Rewriting.contains(at.formula(), part -> part.sort() == Sort.INT));
     }

@@ -17,8 +17,9 @@ import java.util.function.Function;
 
 /**
  * Adds to a system the invariants that its author need not state: what the constructors of records ensure, which
- * references are never null, and bounds on integers. Each is added only if an obligation needs it and a proof of it was
- * found. The choice is not trusted: what is added has obligations like any other invariant.
+ * references are never null, bounds on integers, and that enough processes are alive. Each is added only if an
+ * obligation needs it and a proof of it was found. The choice is not trusted: what is added has obligations like any
+ * other invariant.
  */
 public final class RoutineInvariants {
     /**
@@ -31,11 +32,13 @@ public final class RoutineInvariants {
 
     private final TransitionSystem system;
     private final List<StatedClaim> ofConstructors;
+    private final List<StatedClaim> ofSurvivors;
     private final List<Stage> stages = new ArrayList<>();
 
     private RoutineInvariants(TransitionSystem system, List<StatedClaim> ofConstructors) {
         this.system = system;
         this.ofConstructors = ofConstructors;
+        this.ofSurvivors = Survivors.guesses(system);
         List<Cell> cells = Cell.ofState(system);
         List<Cell> references = Guesses.initiallySet(system, cells);
         List<Cell> integers = cells.stream().filter(Cell::isInteger).toList();
@@ -98,7 +101,7 @@ public final class RoutineInvariants {
 
     /** Whether it is evident that nothing would be chosen. */
     public boolean isNeedless() {
-        return ofConstructors.isEmpty() && stages.isEmpty();
+        return ofConstructors.isEmpty() && ofSurvivors.isEmpty() && stages.isEmpty();
     }
 
     /** Searches with the solver; the result is an argument for {@link #with}. */
@@ -119,6 +122,12 @@ public final class RoutineInvariants {
                 guesses.forEach(guess -> chosen.add(guess.id()));
                 known = withGuesses(known, guesses);
                 selection = new Selection(known, prover);
+            }
+        }
+        for (StatedClaim guess : ofSurvivors) {
+            if (Survivors.helps(known, guess, prover)) {
+                chosen.add(guess.name());
+                known = known.withFound(List.of(guess));
             }
         }
         return chosen;
@@ -142,7 +151,9 @@ public final class RoutineInvariants {
                                 .toList());
             }
         }
-        return known;
+        return known.withFound(ofSurvivors.stream()
+                .filter(guess -> chosen.contains(guess.name()))
+                .toList());
     }
 
     private static TransitionSystem withGuesses(TransitionSystem known, List<Guess> guesses) {
