@@ -272,6 +272,7 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
                             .ifPresent(trace -> refute(Obligations.DEFINEDNESS, trace)));
         }
         if (isInDoubt && !options.quick()) {
+            sampleBehindInvariants();
             sample(SampledRuns.Stage.THOROUGH, () -> false);
         }
         if (isInDoubt && broken.isEmpty()) {
@@ -282,6 +283,19 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
             if (!searched.isEmpty()) {
                 notes.add(String.join("; ", searched));
             }
+        }
+    }
+
+    /** A run against an invariant may only show that it is too strong. One against a property shows a wrong algorithm. */
+    private void sampleBehindInvariants() {
+        Set<String> helpers = names(system.claims().stream()
+                .filter(claim -> claim.isInvariant() || claim.isLemma())
+                .toList());
+        if (!broken.isEmpty() && helpers.containsAll(broken.keySet()) && affordsSampling()) {
+            Set<String> properties = names(open(claim -> !helpers.contains(claim.name())));
+            SampledRuns.search(protocol, properties, SampledRuns.Stage.THOROUGH, suspect, cancelled)
+                    .runs()
+                    .forEach(this::refute);
         }
     }
 
