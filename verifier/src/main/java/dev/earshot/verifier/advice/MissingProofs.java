@@ -5,7 +5,11 @@ import static dev.earshot.verifier.advice.Texts.quoted;
 import dev.earshot.verifier.advice.Finding.Step;
 import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
 import dev.earshot.verifier.diagnosis.Example;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
@@ -80,10 +84,30 @@ final class MissingProofs {
                 .or(() -> witnesses(evidence, siblings))
                 .or(() -> misfit.map(state -> new Step(evidence, "correct that witness, or add one for such states")))
                 .or(() -> fewerPremises(evidence))
-                .orElseGet(() -> new Step(evidence, failure.wantsEffort() ? MORE_EFFORT : byHand()));
+                .orElseGet(() -> new Step(evidence, untried(failure)));
         return misfit.isPresent()
                 ? step.of(Cause.CLAIM, misfit)
                 : step.of(Cause.PROVER, OpenCase.example(open, failure.leaf(), trials));
+    }
+
+    /** The step where nothing that was tried gave a proof. */
+    private String untried(Adviser.Failure failure) {
+        String step = failure.wantsEffort() ? MORE_EFFORT : byHand();
+        return open.isAcrossRound() && choosesByCount()
+                ? open.round().name() + " counts inside any(…), which is hard for the prover: if the message wanted is"
+                        + " the most frequent one, take smallestMostOften() and test its countOf(…); otherwise " + step
+                : step;
+    }
+
+    /** Whether the round picks a message by a count that depends on that message. */
+    private boolean choosesByCount() {
+        return open.round().operators().stream()
+                .filter(operator -> operator.kind() == MailboxOperator.Kind.ANY)
+                .anyMatch(operator -> Rewriting.contains(
+                        operator.key(),
+                        part -> part instanceof Bind count
+                                && count.is(Binder.COUNT)
+                                && count.free().contains(operator.sender())));
     }
 
     private String evidence(OptionalInt held) {
@@ -226,10 +250,13 @@ final class MissingProofs {
                 .filter(at -> fits(at, P) || fits(at, inTurn(Terms.integer(0))))
                 .filter(at -> open.claim().orElseThrow().guidance().witnesses().isEmpty())
                 .isPresent();
+        if (open.claim().filter(StatedClaim::isLemma).isPresent()) {
+            return "weaken this lemma to what the other proofs need, or simplify the code of "
+                    + open.round().name() + " that it speaks of";
+        }
         if (open.isAcrossRound()) {
             return "state one step of your argument for this state as a lemma, which this proof then uses:"
-                    + " spec.lemma(\"…\", (before, after) -> …).in(" + open.literal(open.round()) + ")"
-                    + (open.claim().filter(StatedClaim::isLemma).isPresent() ? ", above this one" : "");
+                    + " spec.lemma(\"…\", (before, after) -> …).in(" + open.literal(open.round()) + ")";
         }
         if (lacksWitness) {
             return "say which process the claim's existential stands for: " + open.proof() + ".witness((g, q) -> …)";

@@ -50,8 +50,19 @@ final class OpenCase {
                                 open.obligation().round()));
     }
 
-    /** If possible, a state in which the round changes what the goal speaks of. */
+    /** If possible, a state whose parameters are positive: with f = 0 it shows no fault. */
     private static Optional<Structure> telling(Open open, List<Labelled> premises, Trials trials) {
+        List<Labelled> positive = open.system().parameters().stream()
+                .map(it -> new Labelled(it.name() + " is positive", Terms.ge(Terms.apply(it), Terms.integer(1))))
+                .toList();
+        return (positive.isEmpty()
+                        ? Optional.<Structure>empty()
+                        : changing(open, Open.both(premises, positive), trials))
+                .or(() -> changing(open, premises, trials));
+    }
+
+    /** If possible, a state in which the round changes what the goal speaks of. */
+    private static Optional<Structure> changing(Open open, List<Labelled> premises, Trials trials) {
         Term goal = open.sequent().goal().formula();
         Set<Function> spoken = Rewriting.functions(goal);
         List<Term> changes = new ArrayList<>();

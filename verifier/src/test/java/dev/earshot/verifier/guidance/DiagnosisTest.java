@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
@@ -285,7 +286,72 @@ class DiagnosisTest {
     }
 
     @Test
-    void more_effort_is_advised_where_the_budget_ran_out() {
+    void a_lemma_without_a_proof_asks_for_no_further_lemma() {
+        ClaimReport claim = claim(
+                adopt(spec -> spec.lemma(
+                                "positions",
+                                (g, after) -> g.forAll(p -> g.count(q -> q.position() < p.position()) == p.position()))
+                        .in(Adopt.Show.class)),
+                "positions");
+
+        assertThat(next(claim)).startsWith("weaken this lemma").doesNotContain("spec.lemma");
+    }
+
+    /** Adopts a value that more than f have sent. */
+    static final class Backed extends RoundProcess<Boolean, Boolean> {
+        @Parameter("how many may fail")
+        final int f;
+
+        boolean x;
+
+        Backed(int f) {
+            this.f = f;
+        }
+
+        @Override
+        protected void init(Boolean input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Back());
+        }
+
+        @Override
+        protected Optional<Boolean> output() {
+            return Optional.empty();
+        }
+
+        final class Back extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(x);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                if (in.exists(v -> in.countOf(v) > f)) {
+                    x = in.any(v -> in.countOf(v) > f);
+                }
+            }
+        }
+    }
+
+    @Test
+    void a_count_inside_any_is_named_and_the_state_has_a_positive_parameter() {
+        Report report = starved().verify(Protocol.of(() -> new Backed(0), spec -> {
+            spec.constrain("n > 3f", p -> 0 <= p.f && 3 * p.f < p.n());
+            spec.step("true is kept", (before, after) -> before.exists(p -> !p.x) || after.forAll(p -> p.x));
+        }));
+        ClaimReport claim = claim(report, "true is kept");
+
+        assertThat(next(claim)).startsWith("Back counts inside any(…)").contains("smallestMostOften()", "--effort");
+        assertThat(diagnosis(claim).example().orElseThrow().caption()).contains("n=4 f=1");
+    }
+
+    /** A verifier whose proofs run out of budget at once. */
+    private static Verifier starved() {
         Options toy = ToyBudget.options();
         Settings usual = toy.proving();
         List<Settings.Attempt> tiny = usual.attempts().stream()
@@ -303,8 +369,12 @@ class DiagnosisTest {
                 toy.states(),
                 toy.threads(),
                 false);
+        return new Verifier(options, Progress.none(), Reader.create());
+    }
 
-        Report report = new Verifier(options, Progress.none(), Reader.create())
+    @Test
+    void more_effort_is_advised_where_the_budget_ran_out() {
+        Report report = starved()
                 .verify(Protocol.of(
                         Adopt::new, spec -> spec.invariant("few counted", g -> g.forAll(p -> p.counted <= g.n()))));
 
