@@ -62,18 +62,21 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void allDecided(List<ObligationReport> obligations) {
-        progress.say(soFar(protocol.name(), obligations));
+        progress.say(soFar(protocol.name(), obligations, isRefuted.get()));
     }
 
     /** The verdicts come later, so the line avoids their words. */
-    static String soFar(String protocol, List<ObligationReport> obligations) {
+    static String soFar(String protocol, List<ObligationReport> obligations, boolean isRefuted) {
         String count = Words.count(obligations.size(), "obligation");
         List<ObligationReport> open =
                 obligations.stream().filter(each -> !each.verdict().isGood()).toList();
-        // one with a counterexample says more than one that was passed over
+        // one with a counterexample says more than one that was passed over, which after a refutation is innocent
         String state = open.stream()
                 .min(Comparator.comparing(each -> each.verdict() instanceof Verdict.Unknown))
-                .map(one -> open.size() + " of " + count + " open, such as \"" + one.name() + "\" at " + one.where())
+                .map(one -> open.size() + " of " + count + " open"
+                        + (isRefuted && one.verdict() instanceof Verdict.Unknown
+                                ? ""
+                                : ", such as \"" + one.name() + "\" at " + one.where()))
                 .orElse("none of " + count + " is open");
         return "so far   " + protocol + ": " + state + "; the checks go on";
     }

@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.earshot.protocols.consensus.OneThirdRule;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class VerifyProgressTest {
@@ -22,7 +26,7 @@ class VerifyProgressTest {
 
             @Override
             public void allDecided(List<ObligationReport> obligations) {
-                lines.add(VerifyProgress.soFar("Voting", obligations));
+                lines.add(VerifyProgress.soFar("Voting", obligations, false));
             }
         };
         Protocol<OneThirdRule<Integer>> protocol = Protocol.of(
@@ -44,6 +48,20 @@ class VerifyProgressTest {
                 .asString()
                 .matches("so far   Voting: 1 of 2 obligations open, such as \"at the start of Vote: claimed\" at"
                         + " VerifyProgressTest.java:\\d+; the checks go on");
+    }
+
+    @Test
+    void an_obligation_that_a_refutation_left_untried_is_not_named() {
+        ObligationReport untried = new ObligationReport(
+                "Vote keeps: innocent",
+                new Place("Voting", "Voting.java", 1),
+                new Verdict.Unknown("not tried", Optional.empty(), ""),
+                0,
+                Duration.ZERO,
+                false);
+
+        assertThat(VerifyProgress.soFar("Voting", List.of(untried), true))
+                .isEqualTo("so far   Voting: 1 of 1 obligation open; the checks go on");
     }
 
     @Test
