@@ -137,7 +137,7 @@ public final class Forms {
             }
         });
         parts.put("the claims", claims);
-        parts.values().forEach(list -> list.removeIf(term -> term == Literal.TRUE));
+        parts.values().forEach(list -> list.removeIf(Literal.TRUE::equals));
         return parts;
     }
 

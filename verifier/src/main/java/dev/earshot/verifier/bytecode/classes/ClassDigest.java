@@ -211,7 +211,7 @@ final class ClassDigest {
         private void body(MethodNode method) {
             open.add(method);
             add("method", method.access).signature(method.desc).signature(method.signature);
-            Map<LabelNode, Integer> places = new IdentityHashMap<>();
+            IdentityHashMap<LabelNode, Integer> places = new IdentityHashMap<>();
             int count = 0;
             for (AbstractInsnNode each : method.instructions) {
                 if (each instanceof LabelNode label) {
@@ -232,7 +232,7 @@ final class ClassDigest {
             open.remove(method);
         }
 
-        private void operands(AbstractInsnNode instruction, Map<LabelNode, Integer> places) {
+        private void operands(AbstractInsnNode instruction, IdentityHashMap<LabelNode, Integer> places) {
             int opcode = instruction.getOpcode();
             if (instruction instanceof VarInsnNode local) {
                 add(local.var);

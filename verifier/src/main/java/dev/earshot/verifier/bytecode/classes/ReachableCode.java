@@ -83,7 +83,7 @@ public final class ReachableCode {
 
     private final Set<Class<?>> idle;
     private final StringBuilder objects = new StringBuilder();
-    private final Map<Object, Integer> numbers = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Integer> numbers = new IdentityHashMap<>();
     private final Map<Class<?>, ClassDigest> used = new LinkedHashMap<>();
     private final Set<Class<?>> instantiated = new HashSet<>();
     private final Set<ClassDigest.Piece> reached = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -309,10 +309,10 @@ public final class ReachableCode {
         }
         return method.startsWith("<init>")
                 || type.isEnum()
-                || !Modifier.isStatic(piece.access)
+                || (!Modifier.isStatic(piece.access)
                         && !Modifier.isPrivate(piece.access)
                         && !method.equals(SPECIFY)
-                        && !(idle.contains(type) && STEPS.contains(method));
+                        && !(idle.contains(type) && STEPS.contains(method)));
     }
 
     private String hash() {
