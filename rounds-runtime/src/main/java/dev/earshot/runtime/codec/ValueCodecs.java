@@ -26,9 +26,17 @@ final class ValueCodecs {
     private final Map<ValueType, ValueCodec> made = new HashMap<>();
     private final boolean nulls;
 
+    private final Map<Class<?>, ValueCodec> given;
+
     /** @param nulls whether a value, or a part of one, may be null */
     ValueCodecs(boolean nulls) {
+        this(nulls, Map.of());
+    }
+
+    /** The same, with codecs for some classes that have none by their declaration. */
+    ValueCodecs(boolean nulls, Map<Class<?>, ValueCodec> given) {
         this.nulls = nulls;
+        this.given = given;
     }
 
     /**
@@ -117,7 +125,7 @@ final class ValueCodecs {
             case SEALED -> new Sum(type.permitted().stream().map(ValueType::raw).toArray(Class<?>[]::new), parts);
             case VARIABLE ->
                 throw new ProtocolException("it is not known what values " + type + place.where() + " has");
-            case OTHER -> other(place);
+            case OTHER -> given.containsKey(type.raw()) ? given.get(type.raw()) : other(place);
         };
     }
 
