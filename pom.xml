@@ -30,6 +30,7 @@
     <module>rounds-runtime</module>
     <module>verifier</module>
     <module>protocols</module>
+    <module>replicated-log</module>
     <module>cli</module>
     <module>maven-plugin</module>
     <module>benchmarks</module>
@@ -56,6 +57,7 @@
     <logback.version>1.6.6</logback.version>
     <maven-plugin-tools.version>3.15.2</maven-plugin-tools.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <netty.version>4.1.138.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- 10.28.0 drops rows of a list that grows (preactjs/preact#4975) -->
     <preact.version>10.27.2</preact.version>
@@ -102,6 +104,8 @@
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-statistics-inference</artifactId><version>${commons-statistics.version}</version></dependency>
       <dependency><groupId>org.apache.maven</groupId><artifactId>maven-plugin-api</artifactId><version>3.9.11</version></dependency>
       <dependency><groupId>org.apache.maven.plugin-tools</groupId><artifactId>maven-plugin-annotations</artifactId><version>${maven-plugin-tools.version}</version></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${netty.version}</version></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-codec-redis</artifactId><version>${netty.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>${preact.version}</version></dependency>
       <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
@@ -130,6 +134,7 @@
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.earshot</groupId><artifactId>earshot-replicated-log</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-cli</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.earshot</groupId><artifactId>earshot-maven-plugin</artifactId><version>${project.version}</version></dependency>
     </dependencies>

@@ -16,6 +16,7 @@
 
   <dependencies>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId></dependency>
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-replicated-log</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId><type>test-jar</type><scope>compile</scope></dependency>

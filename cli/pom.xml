@@ -15,6 +15,8 @@
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-rounds-runtime</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-verifier</artifactId></dependency>
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-protocols</artifactId></dependency>
+    <dependency><groupId>dev.earshot</groupId><artifactId>earshot-replicated-log</artifactId></dependency>
+    <dependency><groupId>io.netty</groupId><artifactId>netty-codec-redis</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <!-- the module of Z3's loader requires it -->

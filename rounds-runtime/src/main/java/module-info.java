@@ -57,7 +57,8 @@ open module dev.earshot.runtime {
     exports dev.earshot.runtime.experiment.run to
             dev.earshot.cli;
     exports dev.earshot.runtime.identity to
-            dev.earshot.cli;
+            dev.earshot.cli,
+            dev.earshot.log;
     exports dev.earshot.runtime.statistics to
             dev.earshot.cli;
     exports dev.earshot.runtime.worker to

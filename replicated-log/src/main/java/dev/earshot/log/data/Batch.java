@@ -1,0 +1,79 @@
+package dev.earshot.log.data;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The value of a slot. Its time, nonce and proposer identify and order it; the content is not compared. */
+public final class Batch implements Comparable<Batch> {
+    private final long time;
+    private final long nonce;
+    private final String proposer;
+    private final List<Part> parts;
+    private final int weight;
+
+    /**
+     * A batch of these parts, which are not changed afterwards.
+     *
+     * @param time the proposer's wall clock, in milliseconds since 1970
+     */
+    public Batch(long time, long nonce, String proposer, List<Part> parts) {
+        this.time = time;
+        this.nonce = nonce;
+        this.proposer = proposer;
+        this.parts = parts;
+        int sum = Limits.OVERHEAD;
+        for (Part part : parts) {
+            sum += part.weight();
+        }
+        this.weight = sum;
+    }
+
+    /** What a member proposes for a slot in which it finds nothing accepted. It is the same after a restart. */
+    public static Batch takeover(String name) {
+        return new Batch(0, 0, name, List.of(new Part.Takeover(name)));
+    }
+
+    public long time() {
+        return time;
+    }
+
+    public long nonce() {
+        return nonce;
+    }
+
+    public String proposer() {
+        return proposer;
+    }
+
+    public List<Part> parts() {
+        return parts;
+    }
+
+    /** The bytes that it counts for in budgets. */
+    public int weight() {
+        return weight;
+    }
+
+    @Override
+    public int compareTo(Batch other) {
+        if (time != other.time) {
+            return Long.compare(time, other.time);
+        }
+        return nonce != other.nonce ? Long.compare(nonce, other.nonce) : proposer.compareTo(other.proposer);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Batch batch && compareTo(batch) == 0;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(time ^ nonce) + proposer.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return proposer + "@" + time + "#" + Long.toHexString(nonce);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.earshot.log.data;
+
+import dev.earshot.runtime.codec.Codec;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members and the leader of a slot.
+ *
+ * @param epoch how often the leader has changed
+ */
+public record Config(List<Seat> seats, String leader, long epoch) {
+    /** Reads and writes configurations. */
+    public static final Codec<Config> CODEC = Codec.of(Config.class);
+
+    /** Copies the list. */
+    public Config {
+        seats = List.copyOf(seats);
+    }
+
+    /** The seat of this name, if there is one. */
+    public @Nullable Seat seat(String name) {
+        for (Seat seat : seats) {
+            if (seat.name().equals(name)) {
+                return seat;
+            }
+        }
+        return null;
+    }
+
+    /** The processes p0, p1, … of a slot: the voters in turn, from the leader on. */
+    public List<Seat> voters() {
+        List<Seat> voters = new ArrayList<>(seats);
+        voters.removeIf(seat -> seat.role() != Seat.Role.VOTER);
+        Collections.rotate(voters, -voters.indexOf(seat(leader)));
+        return voters;
+    }
+
+    /** Whether the member with this disk votes. */
+    public boolean isVoter(String name, long disk) {
+        Seat seat = seat(name);
+        return seat != null && seat.role() == Seat.Role.VOTER && seat.disk() == disk;
+    }
+
+    /** The same members under this leader. */
+    public Config ledBy(String name) {
+        return name.equals(leader) ? this : new Config(seats, name, epoch + 1);
+    }
+
+    /** The configuration in which the name has this seat, or none. A leader that stops voting hands over to the next. */
+    public Config with(String name, @Nullable Seat seat) {
+        List<Seat> changed = new ArrayList<>(seats);
+        int position = changed.indexOf(seat(name));
+        if (seat == null) {
+            changed.remove(position);
+        } else if (position < 0) {
+            changed.add(seat);
+        } else {
+            changed.set(position, seat);
+        }
+        boolean leaves = name.equals(leader) && (seat == null || seat.role() != Seat.Role.VOTER);
+        return new Config(changed, leader, epoch).ledBy(leaves ? voters().get(1).name() : leader);
+    }
+}

@@ -1,0 +1,15 @@
+package dev.earshot.log.data;
+
+/** What a {@link Batch} consists of. */
+public sealed interface Part permits Chunk, Part.Takeover, Part.Seated {
+    /** The bytes that it counts for in budgets. */
+    default int weight() {
+        return Limits.OVERHEAD;
+    }
+
+    /** The member becomes the leader, unless the leader has changed within the window. */
+    record Takeover(String name) implements Part {}
+
+    /** The member with this disk has caught up, and takes the seat of its name. */
+    record Seated(String name, long disk) implements Part {}
+}

@@ -1,0 +1,76 @@
+package dev.earshot.log.message;
+
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.data.Config;
+
+/** One message of a log. Only {@link Said} reaches the protocol of a slot. */
+public sealed interface Message {
+    /** A message that belongs to an undecided slot. */
+    sealed interface OfSlot extends Message {
+        long slot();
+    }
+
+    /** What the protocol sends in a round of a slot. */
+    record Said(long slot, int round, Object payload) implements OfSlot {}
+
+    /** The input with which to begin a slot, for protocols that need all processes to have one. */
+    record Offer(long slot, Batch input) implements OfSlot {}
+
+    /** The sender drives the slot and is in this round: catch up, and repeat what you have sent in the phase. */
+    record Wake(long slot, int round) implements OfSlot {}
+
+    /** Answers a {@link Wake} of an earlier phase with the sender's round. */
+    record Ahead(long slot, int round) implements OfSlot {}
+
+    /** Passes a chunk to the leader. One that is not relayed yet may be passed on once more. */
+    record Submit(Chunk chunk, boolean relayed) implements Message {}
+
+    /** Carries the header of its packet, says whether the sender reaches a majority, and may ask for the same. */
+    record Status(boolean quorate, boolean asks) implements Message {}
+
+    /** The sender has not opened the log, or has stopped it. */
+    record Absent() implements Message {}
+
+    /** Asks whether the addressee misses the leader too. */
+    record Canvass(long nonce) implements Message {}
+
+    /** It does. */
+    record Support(long nonce) implements Message {}
+
+    /** Asks for the last slot that the addressee has touched, and perhaps for a lease. */
+    record Probe(long number, boolean lease) implements Message {}
+
+    /** The answer. For so many nanoseconds the sender takes part in slots only at the word of the addressee. */
+    record Probed(long number, long touched, long promise) implements Message {}
+
+    /** Asks for what follows the commit of the packet. */
+    record Fetch() implements Message {}
+
+    /** Ends the answer to a {@link Fetch}. */
+    record Fetched() implements Message {}
+
+    /** The configuration with which the log was founded. */
+    record Genesis(Config config) implements Message {}
+
+    /** What the protocol has decided in a slot. */
+    record Decided(long slot, Batch value) implements Message {}
+
+    /** Asks for the bytes of the snapshot of a slot from this offset on. */
+    record FetchPiece(long slot, long offset) implements Message {}
+
+    /** Bytes of the snapshot of a slot, which has this size and CRC-32C. */
+    @SuppressWarnings("ArrayRecordComponent")
+    record Piece(long slot, long size, int checksum, long offset, byte[] bytes) implements Message {}
+
+    /** The digest of the sender's state after a slot. */
+    record Digest(long slot, long digest) implements Message {}
+
+    /**
+     * The sender knows of no founding of the log.
+     *
+     * @param founders a hash of the founders that it was given
+     * @param echo the boot of the addressee, if this answers its message, or 0
+     */
+    record Blank(long founders, long echo) implements Message {}
+}

@@ -1,0 +1,28 @@
+package dev.earshot.log.replica;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+
+/** The state machine, as a {@link Replica} sees it. What it throws stops the replica. */
+public interface Application {
+    /** The time in the log, in milliseconds since 1970, before the commands of each slot. It never falls. */
+    void advance(long millis);
+
+    /** Applies a command, and returns its answer. */
+    byte[] apply(byte[] command);
+
+    /** A hash of the state that is the same at all members after the same commands. */
+    long digest();
+
+    /** Captures the state, which is then written on another thread while commands are applied. */
+    Capture snapshot();
+
+    /** Replaces the state by a snapshot. */
+    void restore(InputStream in) throws IOException;
+
+    /** A captured state. */
+    interface Capture {
+        void writeTo(OutputStream out) throws IOException;
+    }
+}

@@ -1,0 +1,27 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.message.Frame;
+
+/** The world of a {@link Host}. No port calls the host back before it returns. */
+public interface Ports {
+    /** Monotonic nanoseconds from any origin. */
+    long now();
+
+    /** The wall clock, in milliseconds since 1970. Only the time in the log comes from it. */
+    long millis();
+
+    /** A random number that no other member or start draws. */
+    long random();
+
+    /** Sends a frame, which may be lost, repeated or overtaken. */
+    void send(String to, Frame frame);
+
+    /** The member of this name is at this address. */
+    void locate(String name, String address);
+
+    /** Does slow work on another thread. Afterwards the second runs on the host's thread, and then a step. */
+    void background(Runnable work, Runnable then);
+
+    /** Takes a line for the operator. */
+    void notice(String line);
+}

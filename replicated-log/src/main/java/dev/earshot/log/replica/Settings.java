@@ -1,0 +1,21 @@
+package dev.earshot.log.replica;
+
+/**
+ * What is the same for all logs of a member.
+ *
+ * @param timeout nanoseconds of silence after which a member is suspected; a lease lasts half of it
+ * @param patience nanoseconds without progress after which requests and reads fail
+ * @param drift the bound on how much faster one member's clock runs than another's, such as 0.01
+ * @param snapshotBytes a snapshot is taken after commands of this weight, or of the size of the last one if that is more
+ */
+public record Settings(long timeout, long patience, double drift, long snapshotBytes) {
+    /** The interval of heartbeats and of repeated messages. */
+    public long retry() {
+        return timeout / 8;
+    }
+
+    /** How long a member promises to follow only the holder of a lease. */
+    public long promise() {
+        return timeout / 2;
+    }
+}
