@@ -1,0 +1,144 @@
+package dev.earshot.log.store;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A folder of the file system. */
+final class FolderVolume implements Volume {
+    /** The folders that this JVM has locked: to open and close a lock file a second time would release its lock. */
+    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+
+    private final Path folder;
+    private @Nullable Path locked;
+    private @Nullable FileChannel lock;
+
+    FolderVolume(Path folder) {
+        this.folder = folder.toAbsolutePath().normalize();
+    }
+
+    @Override
+    public synchronized boolean lock() throws IOException {
+        create(folder);
+        Path real = folder.toRealPath();
+        if (!LOCKED.add(real)) {
+            return false;
+        }
+        locked = real;
+        lock = FileChannel.open(folder.resolve("lock"), CREATE, WRITE);
+        return lock.tryLock() != null;
+    }
+
+    private static void create(Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (parent != null && !Files.isDirectory(directory)) {
+            create(parent);
+            Files.createDirectories(directory);
+            sync(parent);
+        }
+    }
+
+    @Override
+    public List<String> list() throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    @Override
+    public File create(String name) throws IOException {
+        return new Channel(FileChannel.open(folder.resolve(name), CREATE_NEW, READ, WRITE));
+    }
+
+    @Override
+    public File open(String name) throws IOException {
+        return new Channel(FileChannel.open(folder.resolve(name), READ, WRITE));
+    }
+
+    @Override
+    public void rename(String from, String to) throws IOException {
+        Files.move(folder.resolve(from), folder.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+        Files.deleteIfExists(folder.resolve(name));
+    }
+
+    @Override
+    public void sync() throws IOException {
+        sync(folder);
+    }
+
+    private static void sync(Path directory) throws IOException {
+        // Windows cannot open a directory
+        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            try (FileChannel names = FileChannel.open(directory, READ)) {
+                names.force(true);
+            }
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (lock != null) {
+            lock.close();
+        }
+        if (locked != null) {
+            LOCKED.remove(locked);
+            locked = null;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return folder.toString();
+    }
+
+    private record Channel(FileChannel channel) implements File {
+        @Override
+        public long size() throws IOException {
+            return channel.size();
+        }
+
+        @Override
+        public void read(long position, ByteBuffer into) throws IOException {
+            for (long start = position - into.position(); into.hasRemaining(); ) {
+                if (channel.read(into, start + into.position()) < 0) {
+                    throw new EOFException("a file ends at offset " + channel.size());
+                }
+            }
+        }
+
+        @Override
+        public void write(long position, ByteBuffer bytes) throws IOException {
+            for (long start = position - bytes.position(); bytes.hasRemaining(); ) {
+                channel.write(bytes, start + bytes.position());
+            }
+        }
+
+        @Override
+        public void force() throws IOException {
+            channel.force(false);
+        }
+
+        @Override
+        public void close() throws IOException {
+            channel.close();
+        }
+    }
+}
