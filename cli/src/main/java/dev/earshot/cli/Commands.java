@@ -7,6 +7,7 @@ import dev.earshot.cli.deploy.StatusCommand;
 import dev.earshot.cli.deploy.WorkerCommand;
 import dev.earshot.cli.experiment.ExperimentCommand;
 import dev.earshot.cli.explore.ExploreCommand;
+import dev.earshot.cli.log.LogCommand;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.options.Version;
@@ -69,6 +70,7 @@ final class Commands {
             JournalCommand.class,
             CertificatesCommand.class,
             WorkerCommand.class,
+            LogCommand.class,
             NewCommand.class,
             CompletionCommand.class);
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Runs a command: parses, answers, prints, and turns whatever happens into an exit code. */
 public final class Shell {
     /** These run until they are stopped, and no watchdog ends them. */
-    private static final Set<String> SERVICES = Set.of("node", "worker", "watch", "ui");
+    private static final Set<String> SERVICES = Set.of("node", "worker", "watch", "ui", "serve", "local");
 
     private Shell() {}
 
@@ -56,7 +56,7 @@ public final class Shell {
     private static int answered(Console console, Consumer<Command> prepare, String... args) {
         CommandLine line = Commands.lineFor(args);
         try {
-            return dispatch(console, prepare, line, line.parseArgs(args)).code();
+            return dispatch(console, prepare, line.parseArgs(args)).code();
         } catch (ParameterException e) {
             return refuse(console, explain(e));
         } catch (BadExperimentException e) {
@@ -86,8 +86,7 @@ public final class Shell {
         }
     }
 
-    private static Exit dispatch(Console console, Consumer<Command> prepare, CommandLine line, ParseResult parsed)
-            throws Exception {
+    private static Exit dispatch(Console console, Consumer<Command> prepare, ParseResult parsed) throws Exception {
         ParseResult last = parsed;
         while (last.hasSubcommand()) {
             last = last.subcommand();
@@ -101,11 +100,11 @@ public final class Shell {
             chosen.usage(console.out(), console.coloured() ? Ansi.ON : Ansi.OFF);
             return Exit.HOLDS;
         }
-        if (chosen == line) {
+        if (!(chosen.getCommand() instanceof Command command)) {
             throw new InputException("no command is given; the commands are "
-                    + String.join(", ", line.getSubcommands().keySet()) + "; see earshot --help");
+                    + String.join(", ", chosen.getSubcommands().keySet()) + "; see "
+                    + last.commandSpec().qualifiedName() + " --help");
         }
-        Command command = (Command) chosen.getCommand();
         prepare.accept(command);
         return SERVICES.contains(chosen.getCommandName())
                 ? command.run(console)

@@ -1,0 +1,16 @@
+package dev.earshot.cli.log;
+
+import dev.earshot.cli.options.Help;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** The family of commands for the replicated log. */
+@Command(
+        name = "log",
+        description = "Run a key-value store on the replicated log, and show or change its members.",
+        subcommands = {})
+@SuppressWarnings("NullAway.Init") // picocli sets the fields
+public final class LogCommand {
+    @Mixin
+    Help help;
+}
