@@ -1,0 +1,11 @@
+package dev.earshot.log;
+
+/** The guarantee of a read. */
+public enum Read {
+    /** It sees every command that completed before it began. It asks a majority, and rests on no clock. */
+    LINEARIZABLE,
+    /** The same while clocks keep within {@link LogHost.Builder#clockDrift}. A leader with a lease sends no message. */
+    LEASE,
+    /** It sees what this member has applied, which may be arbitrarily old. It needs no other member. */
+    STALE
+}

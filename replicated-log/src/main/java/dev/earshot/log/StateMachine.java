@@ -1,0 +1,46 @@
+package dev.earshot.log;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+
+/**
+ * The state that a log replicates. Each member has an instance of its own, which only the host's thread calls.
+ *
+ * <p>It must be deterministic: no clock, no randomness, no order of a hash table that differs between JVMs. An exception
+ * from any method but {@link #query} stops the log at this member, so answer a bad command with an error of your own.
+ */
+public interface StateMachine {
+    /** Applies a command and returns its answer, which is not null. Neither array may be changed afterwards. */
+    byte[] apply(byte[] command);
+
+    /** Captures the state. It should be quick: the log waits for it, but not for {@link Snapshot#writeTo}. */
+    Snapshot snapshot();
+
+    /** Replaces the whole state by what a {@link Snapshot} wrote, at this member or another. */
+    void restore(InputStream in) throws IOException;
+
+    /**
+     * Takes the time in the log, before the commands of each slot. It is the same at all members and never falls.
+     *
+     * @param millis since 1970, by the clock of the slot's proposer
+     */
+    default void advance(long millis) {}
+
+    /** A hash of the state, which members compare along with a hash of all answers. Keep it up to date in apply. */
+    default long digest() {
+        return 0;
+    }
+
+    /** Answers a remote client's query without changing the state. An exception refuses that query only. */
+    default byte[] query(byte[] query) {
+        throw new UnsupportedOperationException(getClass().getName() + " answers no queries; override query");
+    }
+
+    /** The state at one index. Later commands must not change it. */
+    @FunctionalInterface
+    interface Snapshot {
+        /** Writes it, on another thread, while commands are applied. */
+        void writeTo(OutputStream out) throws IOException;
+    }
+}
