@@ -54,6 +54,8 @@ final class Executions<P extends RoundProcess<?, ?>> {
     private final Runs runs;
     private final List<String> cuts = new ArrayList<>();
     private boolean hasBroken;
+    /** The effort that has gone into searches for smaller runs. */
+    private long shortening;
 
     Executions(
             Prover prover,
@@ -140,19 +142,70 @@ final class Executions<P extends RoundProcess<?, ?>> {
                     }
                     return;
                 }
-                for (boolean steps : known.covers(n, rounds) ? new boolean[0] : new boolean[] {false, true}) {
+                if (!known.covers(n, rounds)) {
                     List<StatedClaim> open = claims.stream()
-                            .filter(claim -> (claim.kind() == StatedClaim.Kind.STEP) == steps)
                             .filter(claim -> !broken.contains(claim.name()))
                             .toList();
-                    effort += open.isEmpty() ? 0 : search(open, n, rounds, found);
+                    effort += searchBoth(open, n, rounds, found);
                 }
             }
         }
     }
 
+    /** Searches runs of the size and length of this one that break other claims. */
+    void beside(Schedule run, List<StatedClaim> claims, BiConsumer<String, Trace> told) {
+        if (run.n() <= largest() && run.rounds().size() <= longest()) {
+            shortening += searchBoth(claims, run.n(), run.rounds().size(), told);
+        }
+    }
+
+    /**
+     * A run that breaks the claim in fewer rounds than this one, and then among fewer processes, as far as there is one.
+     * All such searches share one budget.
+     *
+     * @param smallest the fewest processes that may break the claim
+     * @param known runs that need not be searched
+     */
+    Trace smallest(StatedClaim claim, Trace run, int smallest, Known known) {
+        int n = run.schedule().n();
+        Trace shortest =
+                first(claim, n, n, run.schedule().rounds().size() - 1, known).orElse(run);
+        Schedule found = shortest.schedule();
+        return first(
+                        claim,
+                        Math.max(smallest, groups.least()),
+                        found.n() - 1,
+                        found.rounds().size(),
+                        known)
+                .orElse(shortest);
+    }
+
+    private Optional<Trace> first(StatedClaim claim, int from, int to, int length, Known known) {
+        List<Trace> found = new ArrayList<>();
+        for (int n = from; n <= Math.min(to, largest()); n++) {
+            for (int rounds = 0; rounds <= Math.min(length, longest()) && found.isEmpty(); rounds++) {
+                if (shortening < options.runningTogether() && !known.covers(n, rounds)) {
+                    shortening += search(List.of(claim), n, rounds, (name, trace) -> found.add(trace));
+                }
+            }
+        }
+        return found.stream().findFirst();
+    }
+
     private static long effort(SearchResult search, int n, int rounds) {
         return search.effort() + (long) GROUNDING * n * n * rounds;
+    }
+
+    /** The claims about states and those about steps need a formula each. */
+    private long searchBoth(List<StatedClaim> claims, int n, int rounds, BiConsumer<String, Trace> told) {
+        long effort = 0;
+        for (boolean steps : new boolean[] {false, true}) {
+            List<StatedClaim> some = claims.stream()
+                    .filter(claim -> (claim.kind() == StatedClaim.Kind.STEP) == steps)
+                    .toList();
+            effort += some.isEmpty() ? 0 : search(some, n, rounds, told);
+        }
+        return effort;
     }
 
     /** Searches a run of this size that breaks any of the claims, and if there is one, one for each of them. */
@@ -165,8 +218,15 @@ final class Executions<P extends RoundProcess<?, ?>> {
         long effort = effort(search, n, rounds);
         if (search instanceof SearchResult.Found found && claims.size() == 1) {
             StatedClaim claim = claims.get(0);
-            executed(found, rounds, schedule -> executed(claim, schedule))
-                    .ifPresent(trace -> told.accept(claim.name(), trace));
+            Optional<Trace> run = executed(found, rounds, schedule -> executed(claim, schedule));
+            if (run.isEmpty() && system.rounds().stream().anyMatch(Counterexamples::chooses)) {
+                SearchResult again = prover.refute(runs.choosingAsCode(any.get(), rounds), n);
+                effort += effort(again, n, rounds);
+                if (again instanceof SearchResult.Found exact) {
+                    run = executed(exact, rounds, schedule -> executed(claim, schedule));
+                }
+            }
+            run.ifPresent(trace -> told.accept(claim.name(), trace));
         } else if (search instanceof SearchResult.Found) {
             for (StatedClaim claim : claims) {
                 effort += search(List.of(claim), n, rounds, told);

@@ -31,7 +31,7 @@ public interface Progress {
 
     /**
      * A run breaks a claim. This is reported as soon as it is known; the report has it
-     * again.
+     * again, or a smaller one.
      *
      * @param claim the name of the claim
      * @param run from an initial state

@@ -15,6 +15,7 @@ import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -64,6 +65,9 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
 
     /** By claim, a run that breaks it. */
     private final Map<String, Trace> broken = new LinkedHashMap<>();
+
+    /** The claims whose run comes from a search that does not try smaller runs first. */
+    private final Set<String> unminimised = new HashSet<>();
 
     /** The claims that are proved without the invariants that fail; empty until one of those is known. */
     private Optional<Set<String>> settled = Optional.empty();
@@ -145,6 +149,11 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
         }
     }
 
+    private void refuteByAnyRun(String claim, Trace trace) {
+        unminimised.add(claim);
+        refute(claim, trace);
+    }
+
     /** The first stage, which every verification runs: the first phases among few processes. */
     void explore(Set<String> claims) {
         explore(claims, LARGEST_EXPLORED);
@@ -184,7 +193,7 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
         claims.removeIf(claim -> !isOpen(claim));
         SampledRuns.Result result = SampledRuns.search(
                 protocol, claims, stage, suspect, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
-        result.runs().forEach(this::refute);
+        result.runs().forEach(this::refuteByAnyRun);
         sampled.put(stage, result.searched());
     }
 
@@ -275,6 +284,8 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
             sampleBehindInvariants();
             sample(SampledRuns.Stage.THOROUGH, () -> false);
         }
+        searchBesideSampled(failed);
+        minimise(failed);
         if (isInDoubt && broken.isEmpty()) {
             List<String> searched = new ArrayList<>();
             Optional.ofNullable(sampled.get(SampledRuns.Stage.THOROUGH)).ifPresent(searched::add);
@@ -288,15 +299,42 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
 
     /** A run against an invariant may only show that it is too strong. One against a property shows a wrong algorithm. */
     private void sampleBehindInvariants() {
-        Set<String> helpers = names(system.claims().stream()
-                .filter(claim -> claim.isInvariant() || claim.isLemma())
-                .toList());
+        Set<String> helpers =
+                names(system.claims().stream().filter(RunSearches::isHelper).toList());
         if (!broken.isEmpty() && helpers.containsAll(broken.keySet()) && affordsSampling()) {
             Set<String> properties = names(open(claim -> !helpers.contains(claim.name())));
             SampledRuns.search(protocol, properties, SampledRuns.Stage.THOROUGH, suspect, cancelled)
                     .runs()
-                    .forEach(this::refute);
+                    .forEach(this::refuteByAnyRun);
         }
+    }
+
+    /** Sampling stops soon after its first run. The solver looks for runs like it against the other properties. */
+    private void searchBesideSampled(Map<Obligation, ObligationReport> failed) {
+        List<StatedClaim> others =
+                open(claim -> !isHelper(claim) && Floor.of(claim, failed).isPresent());
+        system.claims().stream()
+                .filter(claim -> !isHelper(claim) && unminimised.contains(claim.name()))
+                .findFirst()
+                .map(claim -> broken.get(claim.name()))
+                .ifPresent(run -> executions.beside(run.schedule(), others, this::refuteByAnyRun));
+    }
+
+    /** Shrinking finds a local minimum only. The properties come first, since their runs are read first. */
+    private void minimise(Map<Obligation, ObligationReport> failed) {
+        List<StatedClaim> claims = system.claims().stream()
+                .filter(claim -> unminimised.contains(claim.name()))
+                .sorted(Comparator.comparing(RunSearches::isHelper))
+                .toList();
+        for (StatedClaim claim : claims) {
+            int floor = Floor.of(claim, failed).orElse(least);
+            broken.computeIfPresent(
+                    claim.name(), (name, run) -> executions.smallest(claim, run, floor, covered(List.of(claim))));
+        }
+    }
+
+    private static boolean isHelper(StatedClaim claim) {
+        return claim.isInvariant() || claim.isLemma();
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -80,6 +81,41 @@ public final class Runs {
                                 new Labelled(names, Terms.and(goals)),
                                 phase(moment),
                                 moment));
+    }
+
+    /**
+     * The sequent about runs of this many rounds, restricted to those in which {@code any} and {@code maxBy} take the
+     * first of the eligible senders, as the code does. Proofs leave that choice open.
+     */
+    public Sequent choosingAsCode(Sequent runs, int rounds) {
+        List<Unrolling.Step> choices = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            RoundRelation relation = system.rounds().get(round % system.rounds().size());
+            List<Labelled> firsts = relation.operators().stream()
+                    .filter(it -> it.kind() == MailboxOperator.Kind.ANY || it.kind() == MailboxOperator.Kind.ARG_MAX)
+                    .map(Runs::takesFirst)
+                    .toList();
+            choices.add(new Unrolling.Step(relation.name(), firsts, phase(round)));
+        }
+        List<Labelled> hypotheses = new ArrayList<>(runs.hypotheses());
+        hypotheses.addAll(new Unrolling(List.of(), choices)
+                .claiming(runs.name(), new Labelled("none", Terms.and()), Map.of())
+                .hypotheses());
+        return new Sequent(runs.name(), hypotheses, runs.goal());
+    }
+
+    private static Labelled takesFirst(MailboxOperator choice) {
+        Var sender = choice.sender();
+        Term isEligible = choice.kind() == MailboxOperator.Kind.ANY
+                ? choice.key()
+                : Terms.eq(choice.key(), Rewriting.substitute(choice.key(), sender, choice.result()));
+        Term isNoEarlier =
+                Terms.le(Terms.apply(Function.POSITION, choice.result()), Terms.apply(Function.POSITION, sender));
+        return new Labelled(
+                choice.function().name() + " takes the first",
+                Terms.forAll(
+                        choice.receivers(),
+                        Terms.forAll(sender, Terms.implies(Terms.and(choice.member(), isEligible), isNoEarlier))));
     }
 
     /**
