@@ -4,7 +4,6 @@ import java.net.Socket;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
@@ -26,6 +25,10 @@ final class NamedTrust extends X509ExtendedTrustManager {
         this.refused = refused;
     }
 
+    private boolean isExpected(String name) {
+        return expected.contains(name) || expected.contains(name.substring(0, name.lastIndexOf('/') + 1) + "*");
+    }
+
     private void check(X509Certificate[] chain, Check vouched) throws CertificateException {
         try {
             vouched.run();
@@ -33,7 +36,7 @@ final class NamedTrust extends X509ExtendedTrustManager {
                 throw new CertificateException(
                         "its holder is at an address that the file here does not have; give all members the same file");
             }
-            if (Collections.disjoint(Credentials.names(chain[0]), expected)) {
+            if (Credentials.names(chain[0]).stream().noneMatch(this::isExpected)) {
                 throw new CertificateException(
                         "it names " + Credentials.names(chain[0]) + " and not " + String.join(" or ", expected));
             }

@@ -108,6 +108,7 @@ public final class Tls {
 
     /**
      * An engine that connects to the host, or accepts a connection there, if one of the holders is at the other end.
+     * The holder {@code *} stands for all holders of the group.
      */
     public SSLEngine engine(boolean connecting, String host, int port, List<String> holders) {
         SSLEngine engine = context(holders).createSSLEngine(host, port);
