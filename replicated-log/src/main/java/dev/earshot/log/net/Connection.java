@@ -1,0 +1,330 @@
+package dev.earshot.log.net;
+
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.tls.Tls;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+
+/** One TCP connection: TLS, the hellos, envelopes, and pings that find it half-open. Used on its event loop only. */
+final class Connection extends ByteToMessageDecoder {
+    /** A connection with more unsent bytes than this has no room. */
+    static final int BACKLOG = 32 << 20;
+
+    /** The holder that stands for all of the group. */
+    static final String ANYBODY = "*";
+
+    private static final long HELLO_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final int TICKS_PER_TIMEOUT = 4;
+    private static final int SILENT_TICKS = 2 * TICKS_PER_TIMEOUT;
+    private static final int TLS_HANDSHAKE = 0x1603;
+    private static final int TLS_ALERT = 0x1503;
+    private static final int URI_NAME = 6;
+
+    /** Decides on the hello of the other end. */
+    interface Greeter {
+        /** @throws RefusedException with the reason, which both ends are told */
+        Receiver greet(Connection connection, Hello hello);
+    }
+
+    /** Takes what follows the hello. A {@link MalformedException} closes the connection. */
+    interface Receiver {
+        /** The largest envelope that it takes, in bytes. */
+        int largest();
+
+        /** Both ends have sent their hellos. */
+        void opened();
+
+        /** Reads the body of an envelope or ping, which is valid during the call. */
+        void receive(byte kind, ByteBuffer in);
+
+        /** A burst of envelopes has ended. */
+        default void drained() {}
+
+        /** Whether pings keep the connection open. */
+        default boolean isWanted() {
+            return true;
+        }
+    }
+
+    private final SocketChannel channel;
+    private final Local self;
+    private final Hello own;
+    private final Greeter greeter;
+    private final boolean dials;
+    private final String other;
+    private @Nullable Receiver receiver;
+    private @Nullable Future<?> timer;
+    private String failure = "";
+    private int silentTicks;
+    private boolean wrote;
+    private boolean received;
+
+    private Connection(SocketChannel channel, Local self, Hello own, Greeter greeter, boolean dials, String other) {
+        this.channel = channel;
+        this.self = self;
+        this.own = own;
+        this.greeter = greeter;
+        this.dials = dials;
+        this.other = other;
+        channel.config()
+                .setTcpNoDelay(true)
+                .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(512, 2048, 1 << 20))
+                .setWriteBufferWaterMark(new WriteBufferWaterMark(BACKLOG / 2, BACKLOG));
+    }
+
+    /** Serves a channel that was accepted. */
+    static void accept(SocketChannel channel, Local self, Hello own, Greeter greeter) {
+        Address from = new Address(channel.remoteAddress().getHostString(), 0);
+        new Connection(channel, self, own, greeter, false, "from " + from.host()).attach(from, ANYBODY);
+    }
+
+    /** Begins to connect to the holder of a certificate. A name is looked up on a thread of its own. */
+    static Connection dial(EventLoop loop, Address to, String holder, Local self, Hello own, Greeter greeter) {
+        String other = "to " + (holder.equals(ANYBODY) ? "" : holder + " at ") + to;
+        Connection connection = new Connection(new NioSocketChannel(), self, own, greeter, true, other);
+        loop.register(connection.channel).addListener(registered -> {
+            connection.attach(to, holder);
+            if (NetUtil.isValidIpV4Address(to.host()) || NetUtil.isValidIpV6Address(to.host())) {
+                connection.connect(to);
+            } else {
+                Thread lookup = new Thread(() -> connection.connect(to), "earshot-log-lookup");
+                lookup.setDaemon(true);
+                lookup.start();
+            }
+        });
+        return connection;
+    }
+
+    private void attach(Address address, String holder) {
+        self.tls().ifPresent(tls -> channel.pipeline().addLast(secure(tls, address, holder)));
+        channel.pipeline().addLast(this);
+        timer = channel.eventLoop()
+                .schedule(
+                        () -> close("no hello came"), Math.max(HELLO_NANOS, 2 * self.timeout()), TimeUnit.NANOSECONDS);
+        onClose(this::stopTimer);
+    }
+
+    private SslHandler secure(Tls tls, Address address, String holder) {
+        SslHandler handler = new SslHandler(tls.engine(dials, address.host(), address.port(), List.of(holder)));
+        handler.setHandshakeTimeoutMillis(0);
+        handler.setCloseNotifyFlushTimeoutMillis(1);
+        return handler;
+    }
+
+    private void connect(Address to) {
+        InetSocketAddress found = new InetSocketAddress(to.host(), to.port());
+        if (!channel.isOpen()) {
+            return;
+        }
+        channel.connect(found).addListener(connected -> {
+            if (found.isUnresolved()) {
+                report("the name of its host is unknown");
+            } else if (!connected.isSuccess()) {
+                close("nothing accepts it");
+            } else {
+                send(own.write());
+            }
+        });
+    }
+
+    private void stopTimer() {
+        if (timer != null) {
+            timer.cancel(false);
+        }
+    }
+
+    boolean isOpen() {
+        return failure.isEmpty() && channel.isOpen();
+    }
+
+    /** Whether it is open, and its backlog is within the bound. */
+    boolean hasRoom() {
+        return isOpen() && channel.isWritable();
+    }
+
+    /** Whether the kernel has taken all that was sent. */
+    boolean isFlushed() {
+        return channel.bytesBeforeUnwritable() >= BACKLOG;
+    }
+
+    /** Why it has ended, for a person. */
+    String failure() {
+        return "the connection " + other + " ended: " + (failure.isEmpty() ? "the other end closed it" : failure);
+    }
+
+    void onClose(Runnable then) {
+        channel.closeFuture().addListener(closed -> then.run());
+    }
+
+    /** Queues an envelope of {@link Wire#begin}, and releases it. */
+    void write(ByteBuf envelope) {
+        wrote = true;
+        channel.write(Wire.end(envelope), channel.voidPromise());
+    }
+
+    void flush() {
+        channel.flush();
+    }
+
+    void send(ByteBuf envelope) {
+        write(envelope);
+        flush();
+    }
+
+    void close(String why) {
+        if (failure.isEmpty()) {
+            failure = why;
+        }
+        channel.close();
+    }
+
+    /** Closes it for a reason that an operator has to see to. */
+    private void report(String why) {
+        if (failure.isEmpty()) {
+            failure = why;
+            self.notices().accept(failure());
+        }
+        channel.close();
+    }
+
+    /** Silence is counted in ticks and not by the clock, so a pause of this JVM closes nothing. */
+    private void tick(Receiver to) {
+        if (++silentTicks > SILENT_TICKS) {
+            close("it was silent for two timeouts");
+        } else if (!wrote && to.isWanted() && hasRoom()) {
+            send(Wire.begin(Wire.PING, 0));
+        }
+        wrote = false;
+    }
+
+    @Override
+    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> unused) {
+        silentTicks = 0;
+        while (isOpen() && in.readableBytes() >= Integer.BYTES) {
+            int length = in.getInt(in.readerIndex());
+            if (receiver == null) {
+                int start = length >>> Short.SIZE;
+                Wire.require(start != TLS_HANDSHAKE && start != TLS_ALERT, "only the other end uses TLS");
+                Wire.require(length > 0 && length <= Hello.LARGEST, Hello.FOREIGN);
+            } else if (length <= 0 || length > receiver.largest()) {
+                throw new MalformedException("an envelope is not of 1 to " + receiver.largest() + " bytes");
+            }
+            if (in.readableBytes() - Integer.BYTES < length) {
+                return;
+            }
+            ByteBuffer body = in.nioBuffer(in.readerIndex() + Integer.BYTES, length);
+            in.skipBytes(Integer.BYTES + length);
+            take(body.get(), body);
+        }
+        if (!isOpen()) {
+            in.skipBytes(in.readableBytes());
+        }
+    }
+
+    private void take(byte kind, ByteBuffer in) {
+        if (kind == Wire.REFUSAL) {
+            report("the other end refuses it: " + new String(Wire.bytes(in, Hello.LARGEST), StandardCharsets.UTF_8));
+        } else if (receiver != null) {
+            received |= kind != Wire.PING;
+            receiver.receive(kind, in);
+            Wire.require(!in.hasRemaining(), "an envelope goes on after its end");
+        } else {
+            Wire.require(kind == Wire.HELLO, Hello.FOREIGN);
+            greet(in);
+        }
+    }
+
+    private void greet(ByteBuffer in) {
+        Hello hello;
+        Receiver greeted;
+        try {
+            hello = Hello.read(in);
+            checkCertificate(hello.name());
+            greeted = greeter.greet(this, hello);
+        } catch (RefusedException e) {
+            ByteBuf refusal = Wire.begin(Wire.REFUSAL, 0);
+            Wire.write(String.valueOf(e.getMessage()), refusal);
+            send(refusal);
+            report(String.valueOf(e.getMessage()));
+            return;
+        }
+        receiver = greeted;
+        stopTimer();
+        long tick = Math.max(Math.max(self.timeout(), hello.timeout()) / TICKS_PER_TIMEOUT, 1_000_000);
+        timer = channel.eventLoop().scheduleWithFixedDelay(() -> tick(greeted), tick, tick, TimeUnit.NANOSECONDS);
+        if (!dials) {
+            send(own.write());
+        }
+        received = true;
+        greeted.opened();
+    }
+
+    private void checkCertificate(String holder) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls == null) {
+            return;
+        }
+        String name = "earshot://" + self.group() + "/" + holder;
+        try {
+            Collection<List<?>> names =
+                    ((X509Certificate) tls.engine().getSession().getPeerCertificates()[0]).getSubjectAlternativeNames();
+            if (names == null || !names.contains(List.of(URI_NAME, name))) {
+                throw new RefusedException("the hello is from " + holder + ", and the certificate does not name " + name
+                        + "; give each member its own certificate");
+            }
+        } catch (SSLPeerUnverifiedException | CertificateParsingException e) {
+            throw new RefusedException("the certificate of " + holder + " cannot be read");
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        discardSomeReadBytes();
+        if (received && receiver != null) {
+            received = false;
+            receiver.drained();
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
+        Throwable cause = thrown instanceof DecoderException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        if (cause instanceof NotSslRecordException) {
+            report("only this end uses TLS");
+        } else if (cause instanceof SSLException && receiver == null) {
+            report("TLS failed: " + cause.getMessage());
+        } else if (cause instanceof IOException) {
+            close(cause instanceof ClosedChannelException ? "the other end closed it" : "it broke");
+        } else if (cause instanceof BufferUnderflowException) {
+            report("an envelope ends early");
+        } else {
+            report(cause instanceof MalformedException ? String.valueOf(cause.getMessage()) : cause.toString());
+        }
+    }
+}

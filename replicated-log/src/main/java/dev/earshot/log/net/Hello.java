@@ -1,0 +1,58 @@
+package dev.earshot.log.net;
+
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.identity.Identity;
+import dev.earshot.runtime.tls.Tls;
+import io.netty.buffer.ByteBuf;
+import java.nio.ByteBuffer;
+
+/**
+ * The first envelope in each direction; see {@link Local} for its components.
+ *
+ * @param identity the bytes of a member's {@link Identity}; empty for a client
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record Hello(String group, String name, String address, long timeout, byte[] identity) {
+    static final int LARGEST = 2 * Identity.LARGEST;
+    static final String FOREIGN = "it does not speak the protocol of a replicated log";
+
+    private static final int MAGIC = 0x45534c47;
+    private static final int VERSION = 1;
+
+    static Hello of(Local self, byte[] identity) {
+        return new Hello(self.group(), self.name(), self.address(), self.timeout(), identity);
+    }
+
+    boolean isClient() {
+        return name.equals(Tls.CLIENT);
+    }
+
+    ByteBuf write() {
+        ByteBuf out = Wire.begin(Wire.HELLO, identity.length);
+        out.writeInt(MAGIC).writeShort(VERSION).writeShort(VERSION);
+        Wire.write(group, out);
+        Wire.write(name, out);
+        Wire.write(address, out);
+        Wire.write(identity, out.writeLong(timeout));
+        return out;
+    }
+
+    /**
+     * Reads one, and skips what a later version has appended.
+     *
+     * @throws RefusedException if the sender has no version in common with this release
+     */
+    static Hello read(ByteBuffer in) {
+        Wire.require(in.getInt() == MAGIC, FOREIGN);
+        int lowest = in.getChar();
+        int highest = in.getChar();
+        if (lowest > VERSION || highest < VERSION) {
+            throw new RefusedException("one end speaks the versions " + lowest + " to " + highest + " of the log's wire"
+                    + " format, and the other version " + VERSION + "; upgrade the older one");
+        }
+        Hello hello = new Hello(
+                Wire.name(in), Wire.name(in), Wire.name(in), Wire.natural(in), Wire.bytes(in, Identity.LARGEST));
+        in.position(in.limit());
+        return hello;
+    }
+}
