@@ -23,7 +23,7 @@ public sealed interface Message {
     /** Answers a {@link Wake} of an earlier phase with the sender's round. */
     record Ahead(long slot, int round) implements OfSlot {}
 
-    /** Passes a chunk to the leader. One that is not relayed yet may be passed on once more. */
+    /** Passes a chunk to the leader. One that is not relayed yet is for the addressee to pass on. */
     record Submit(Chunk chunk, boolean relayed) implements Message {}
 
     /** Carries the header of its packet, says whether the sender reaches a majority, and may ask for the same. */

@@ -3,10 +3,14 @@ package dev.earshot.log.slot;
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.protocol.SlotPaxos;
 import dev.earshot.runtime.codec.ReferenceCodecs;
+import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StateFields;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A protocol that is fit to decide slots, and what the log may assume of it. */
 public final class SlotProtocol {
@@ -84,6 +88,16 @@ public final class SlotProtocol {
     /** Whether the first proposal and decisions may be forgotten in a crash; see {@link SlotPaxos}. */
     public boolean mayForget() {
         return isOwn;
+    }
+
+    /** The values of the fields of a process. */
+    public <P extends RoundProcess<?, ?>> @Nullable Object[] state(ProcessHost<P> host) {
+        return fields(host).values(host.process());
+    }
+
+    @SuppressWarnings({"unchecked", "UnusedVariable"})
+    <P extends RoundProcess<?, ?>> StateFields<P> fields(ProcessHost<P> host) {
+        return (StateFields<P>) protocol.fields();
     }
 
     int rounds() {

@@ -1,0 +1,153 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.message.Message;
+import dev.earshot.log.store.Store;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** Fetches what another member has applied and this one has not. One request is under way at a time. */
+final class CatchUp {
+    /** A snapshot that is being received. */
+    private static final class Download {
+        final Message.Piece first;
+        final Store.Draft draft;
+        long received;
+
+        Download(Message.Piece first, Store.Draft draft) {
+            this.first = first;
+            this.draft = draft;
+        }
+
+        boolean isOf(Message.Piece piece) {
+            return piece.slot() == first.slot() && piece.size() == first.size() && piece.checksum() == first.checksum();
+        }
+    }
+
+    private final Host host;
+    private final Replica replica;
+    private final State state;
+    private final Peers peers;
+    private final Snapshots snapshots;
+    private @Nullable Download download;
+    private @Nullable Peer asked;
+    private long askedAt;
+    private int unanswered;
+
+    /** The slot that was the last one applied when the member was found to be behind, and since when. */
+    private long behindAt = Peer.UNKNOWN;
+
+    private long behindSince;
+
+    CatchUp(Host host, Replica replica, State state, Peers peers, Snapshots snapshots) {
+        this.host = host;
+        this.replica = replica;
+        this.state = state;
+        this.peers = peers;
+        this.snapshots = snapshots;
+    }
+
+    /** The member that is furthest ahead of this one, if any is; the one that is being asked while it can serve. */
+    @Nullable
+    Peer source() {
+        Peer best = null;
+        for (Peer peer : peers.all()) {
+            if (peer.commit > state.slot && peer.isUp()) {
+                if (peer == asked) {
+                    return peer;
+                }
+                best = best == null || peer.commit > best.commit ? peer : best;
+            }
+        }
+        return best;
+    }
+
+    /**
+     * Asks, if this member is behind.
+     *
+     * @param takesPart whether it runs the first open slot, and so is likely to decide it in a moment
+     */
+    void step(boolean takesPart) {
+        Peer source = source();
+        if (source == null) {
+            asked = null;
+            discard();
+            return;
+        }
+        if (behindAt != state.slot) {
+            behindAt = state.slot;
+            behindSince = host.now();
+        }
+        long wait = host.settings.retry() << Math.min(unanswered + 1, 3);
+        if ((takesPart && host.now() - behindSince < host.settings.retry())
+                || (source == asked && host.now() - askedAt < wait)) {
+            return;
+        }
+        unanswered = source == asked ? unanswered + 1 : 0;
+        ask(source);
+    }
+
+    private void ask(Peer source) {
+        asked = source;
+        askedAt = host.now();
+        if (download != null && download.first.slot() <= state.slot) {
+            discard();
+        }
+        if (download == null) {
+            peers.send(source, new Message.Fetch());
+        } else if (download.received < download.first.size()) {
+            peers.send(source, new Message.FetchPiece(download.first.slot(), download.received));
+        } else {
+            install(download);
+        }
+    }
+
+    void fetched(Peer from) {
+        if (from == asked) {
+            asked = null;
+            discard();
+        }
+    }
+
+    void piece(Peer from, Message.Piece piece) {
+        if (from != asked || piece.slot() <= state.slot) {
+            return;
+        }
+        if (piece.offset() == 0 && (download == null || !download.isOf(piece))) {
+            discard();
+            download = new Download(piece, host.store.draft(replica.log, piece.slot()));
+        }
+        if (download == null || !download.isOf(piece) || piece.offset() != download.received) {
+            return;
+        }
+        try {
+            download.draft.out().write(piece.bytes());
+        } catch (IOException e) {
+            replica.notice("the snapshot from " + from.name() + " cannot be stored: " + e.getMessage());
+            discard();
+            return;
+        }
+        download.received += piece.bytes().length;
+        unanswered = 0;
+        ask(from);
+    }
+
+    private void install(Download whole) {
+        if (whole.draft.checksum() != whole.first.checksum()) {
+            replica.notice("the snapshot of slot " + whole.first.slot() + " arrived damaged, and is fetched again");
+            discard();
+        } else if (!snapshots.isWriting()) {
+            download = null;
+            snapshots.write(whole.first.slot(), whole.draft, out -> {}, () -> {
+                asked = null;
+                replica.restore();
+            });
+        }
+    }
+
+    void discard() {
+        if (download != null) {
+            download.draft.discard();
+            download = null;
+        }
+    }
+}

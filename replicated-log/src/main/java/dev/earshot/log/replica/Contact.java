@@ -1,0 +1,36 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.message.Packet;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Another member, as all logs of a host see it: whether it is reachable, and what waits to be sent to it. */
+final class Contact {
+    final String name;
+
+    /** The logs that have messages for it. */
+    final List<Peer> pending = new ArrayList<>();
+
+    /** Packets for it that belong to no open log. */
+    final List<Packet> refusals = new ArrayList<>();
+
+    /** From its last frame; 0 until there is one. */
+    long disk;
+
+    long boot;
+    long heardAt;
+
+    /** Whether frames pass both ways. A new contact has that credit for one timeout. */
+    boolean reachable = true;
+
+    /** The number of logs in which it has a seat. */
+    int seats;
+
+    boolean urgent;
+    boolean sentSinceTick;
+
+    Contact(String name, long now) {
+        this.name = name;
+        this.heardAt = now;
+    }
+}

@@ -1,0 +1,132 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Seat;
+import dev.earshot.log.message.Message;
+import java.util.HashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when this member drives slots. Safety does not depend on it: the leader changes only through a decided
+ * {@link Part.Takeover}. A member that misses the leader tries for that only when a majority misses it too, so one that
+ * was paused or is cut off disturbs nobody.
+ */
+final class Election {
+    private final Host host;
+    private final State state;
+    private final Peers peers;
+    private final Set<String> supporters = new HashSet<>();
+
+    /** The driver that the present attempt is to replace. */
+    private @Nullable Seat missed;
+
+    private long nonce;
+    private long canvassAt;
+    private boolean hasWon;
+    private long wonUntil;
+
+    Election(Host host, State state, Peers peers) {
+        this.host = host;
+        this.state = state;
+        this.peers = peers;
+    }
+
+    boolean isSelf(Seat seat) {
+        return seat.disk() == host.disk && seat.name().equals(host.name);
+    }
+
+    /** Whether this member reaches a majority of the voters of the first open slot. */
+    boolean isQuorate() {
+        Membership.Era era = state.membership.head();
+        int reached = 0;
+        for (Seat seat : era.voters()) {
+            reached += isSelf(seat) || isReached(seat) ? 1 : 0;
+        }
+        return reached >= era.majority();
+    }
+
+    private boolean isReached(Seat seat) {
+        if (seat.name().equals(host.name)) {
+            return false;
+        }
+        Peer peer = peers.get(seat.name());
+        return peer.contact.reachable && peer.holds(seat);
+    }
+
+    /** Whether the member in this seat can do a leader's work, as far as this one knows. */
+    boolean isAble(Seat seat) {
+        if (isSelf(seat)) {
+            return isQuorate();
+        }
+        return isReached(seat) && !peers.get(seat.name()).absent && peers.get(seat.name()).quorate;
+    }
+
+    /** Whether this member is to drive the open slots, as the leader or as a candidate. */
+    boolean drives() {
+        return (isSelf(state.membership.driver()) || isCandidate()) && isQuorate();
+    }
+
+    /** Whether a majority has recently supported this member against the present leader. */
+    boolean isCandidate() {
+        hasWon &= host.now() - wonUntil < 0 && state.membership.driver().equals(missed);
+        return hasWon;
+    }
+
+    /** Canvasses if that is due, and says whether the leader is missed. */
+    boolean tick() {
+        Seat driver = state.membership.driver();
+        int rank = state.membership.head().process(host.name, host.disk);
+        if (rank < 0 || isSelf(driver) || isAble(driver)) {
+            missed = null;
+            nonce = 0;
+            return false;
+        }
+        if (!driver.equals(missed)) {
+            missed = driver;
+            hasWon = false;
+            nonce = 0;
+            // in turn, so that candidates seldom meet
+            canvassAt = later(canvassAt, host.now() + Math.min(Math.max(rank - 1, 0), 3) * 2 * host.settings.retry());
+        }
+        if (host.now() - canvassAt >= 0 && isQuorate()) {
+            nonce = host.ports.random() | 1;
+            supporters.clear();
+            supporters.add(host.name);
+            peers.broadcast(new Message.Canvass(nonce));
+            canvassAt = host.now() + host.settings.retry();
+            count();
+        }
+        return true;
+    }
+
+    private long later(long a, long b) {
+        return a - b > 0 && a - host.now() <= host.settings.timeout() ? a : b;
+    }
+
+    /** Supports a member that is not behind if the leader is missed here too. Says whether it did. */
+    boolean canvassed(Peer by, Message.Canvass canvass) {
+        if (by.commit < state.slot || isAble(state.membership.driver()) || isCandidate()) {
+            return false;
+        }
+        peers.send(by, new Message.Support(canvass.nonce()));
+        long timeout = host.settings.timeout();
+        canvassAt = host.now() + timeout / 4 + Math.floorMod(host.ports.random(), timeout / 2);
+        nonce = 0;
+        return true;
+    }
+
+    void supported(Peer by, Message.Support support) {
+        if (support.nonce() == nonce && state.membership.head().process(by.name(), by.contact.disk) >= 0) {
+            supporters.add(by.name());
+            count();
+        }
+    }
+
+    private void count() {
+        if (supporters.size() >= state.membership.head().majority()) {
+            hasWon = true;
+            wonUntil = host.now() + 2 * host.settings.timeout();
+            canvassAt = host.now() + host.settings.timeout() / 2;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Config;
+import dev.earshot.log.data.Seat;
+import dev.earshot.log.message.Message;
+import dev.earshot.log.store.Entry;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Founds a log when every founder has told this start of this member that it knows of no founding. A member that has
+ * the log never says so. Neither two halves nor members with new disks can therefore found it a second time.
+ */
+final class Founding {
+    private final Host host;
+    private final String log;
+    private final Peers peers;
+    private final long founders;
+
+    /** The disks of the founders that are blank. */
+    private final Map<String, Long> disks = new HashMap<>();
+
+    private long askAt;
+    private int asked;
+
+    Founding(Host host, String log, Peers peers) {
+        this.host = host;
+        this.log = log;
+        this.peers = peers;
+        founders = hash(host.founders.toString().getBytes(StandardCharsets.UTF_8));
+        disks.put(host.name, host.disk);
+        askAt = host.now();
+    }
+
+    /** Asks the founders that have not answered, less and less often. */
+    void ask() {
+        if (host.now() - askAt < 0) {
+            return;
+        }
+        askAt = host.now() + (host.settings.retry() << Math.min(asked++, 3));
+        for (String name : host.founders.keySet()) {
+            if (!disks.containsKey(name)) {
+                peers.send(peers.get(name), new Message.Blank(founders, 0));
+            }
+        }
+    }
+
+    /** Takes the word of a blank member, and says whether that was given the same founders. */
+    boolean heard(Peer from, Message.Blank blank) {
+        if (blank.founders() != founders) {
+            return false;
+        }
+        if (blank.echo() == 0) {
+            peers.send(from, new Message.Blank(founders, from.contact.boot));
+        } else if (blank.echo() == host.boot && host.founders.containsKey(from.name())) {
+            disks.put(from.name(), from.contact.disk);
+        }
+        return true;
+    }
+
+    /** What the member has said no longer holds: it has restarted, or it has the log. */
+    void forget(String name) {
+        disks.remove(name);
+    }
+
+    /** The founding, once all founders are blank. All who find one with the same disks find the same. */
+    Entry.@Nullable Founded result() {
+        if (disks.size() < host.founders.size()) {
+            return null;
+        }
+        List<Seat> seats = new ArrayList<>();
+        StringBuilder identity = new StringBuilder(log);
+        host.founders.forEach((name, address) -> {
+            long disk = Objects.requireNonNull(disks.get(name));
+            seats.add(new Seat(name, address, disk, Seat.Role.VOTER));
+            identity.append('\n')
+                    .append(name)
+                    .append('\n')
+                    .append(address)
+                    .append('\n')
+                    .append(disk);
+        });
+        long lineage = hash(identity.toString().getBytes(StandardCharsets.UTF_8)) | 1;
+        return new Entry.Founded(lineage, new Config(seats, seats.get(0).name(), 0));
+    }
+
+    private static long hash(byte[] bytes) {
+        long hash = 0xcbf29ce484222325L;
+        for (byte each : bytes) {
+            hash = (hash ^ (each & 0xff)) * 0x100000001b3L;
+        }
+        return hash;
+    }
+}

@@ -1,0 +1,319 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.message.Frame;
+import dev.earshot.log.message.Message;
+import dev.earshot.log.message.Packet;
+import dev.earshot.log.slot.SlotObserver;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.log.store.Entry;
+import dev.earshot.log.store.Store;
+import dev.earshot.runtime.codec.ReferenceCodecs;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One member of any number of logs. They share its heartbeats, frames and syncs, so an idle log costs nothing but
+ * memory. One thread calls it: any inputs, and then {@link #step}.
+ */
+public final class Host {
+    /** How long the news of a decision may wait for a frame to ride on, in nanoseconds. */
+    private static final long LINGER = 1_000_000;
+
+    private static final List<Message> ABSENT = List.of(new Message.Absent());
+
+    final String name;
+    final Map<String, String> founders;
+    final Settings settings;
+    final SlotProtocol protocol;
+    final Store store;
+    final Ports ports;
+    final @Nullable SlotObserver observer;
+    final ReferenceCodecs<Batch> codecs;
+    final Batch takeover;
+    final long disk;
+    final long boot;
+
+    /** The weight of the decided slots that all logs keep for members that lag. */
+    long retained;
+
+    private final Map<String, Replica> replicas = new LinkedHashMap<>();
+    private final Map<String, Contact> byName = new HashMap<>();
+    private final List<Contact> contacts = new ArrayList<>();
+    private final ArrayDeque<Replica> dirty = new ArrayDeque<>();
+    private final List<Replica> awake = new ArrayList<>();
+    private final List<Replica> waitingForDisk = new ArrayList<>();
+
+    private long now;
+    private long nextTick;
+    private boolean lingers;
+    private long lingersUntil;
+    private long appended;
+    private long wanted;
+    private long asked;
+    private long synced;
+    private long diskProgressAt;
+
+    /**
+     * A member without logs.
+     *
+     * @param founders the names and addresses with which a new log is founded, this member's included
+     */
+    public Host(
+            String name,
+            SortedMap<String, String> founders,
+            Settings settings,
+            SlotProtocol protocol,
+            Store store,
+            Ports ports,
+            @Nullable SlotObserver observer) {
+        this.name = name;
+        this.founders = new LinkedHashMap<>(founders);
+        this.settings = settings;
+        this.protocol = protocol;
+        this.store = store;
+        this.ports = ports;
+        this.observer = observer;
+        codecs = protocol.codecs();
+        takeover = Batch.takeover(name);
+        disk = store.disk();
+        boot = ports.random() | 1;
+        now = ports.now();
+        nextTick = now;
+        diskProgressAt = now;
+        this.founders.forEach((founder, address) -> {
+            if (!founder.equals(name)) {
+                ports.locate(founder, address);
+            }
+        });
+    }
+
+    /**
+     * Opens a log, and brings the application to the state that the store has.
+     *
+     * @throws IllegalStateException if this host has opened it before
+     */
+    public Replica open(String log, Application application) {
+        if (replicas.containsKey(log)) {
+            throw new IllegalStateException("the log " + log + " was opened before; a member opens each log once");
+        }
+        now = ports.now();
+        Replica replica = new Replica(this, log, application);
+        replicas.put(log, replica);
+        replica.recover();
+        return replica;
+    }
+
+    /** The log of this name, if it was opened. */
+    public @Nullable Replica replica(String log) {
+        return replicas.get(log);
+    }
+
+    /** All logs that were opened. */
+    public Collection<Replica> replicas() {
+        return Collections.unmodifiableCollection(replicas.values());
+    }
+
+    /** Takes a frame of another member. */
+    public void receive(String from, Frame frame) {
+        if (from.equals(name)) {
+            return;
+        }
+        readClock();
+        Contact contact = contact(from);
+        boolean restarted = contact.boot != frame.boot() && contact.boot != 0;
+        contact.urgent |= !frame.hears() && now - contact.heardAt > settings.timeout();
+        contact.disk = frame.disk();
+        contact.boot = frame.boot();
+        contact.heardAt = now;
+        if (restarted || contact.reachable != frame.hears()) {
+            changed(contact, frame.hears());
+        }
+        for (Packet packet : frame.packets()) {
+            Replica replica = replicas.get(packet.log());
+            if ((replica == null || !replica.receive(contact, packet))
+                    && !packet.messages().equals(ABSENT)) {
+                contact.refusals.add(new Packet(packet.log(), 0, -1, 0, 0, 0, ABSENT));
+                contact.urgent = true;
+            }
+        }
+    }
+
+    /** A connection to the member is up, so it may be worth a heartbeat. */
+    public void reconnected(String peer) {
+        contact(peer).urgent = true;
+    }
+
+    private void changed(Contact contact, boolean reachable) {
+        contact.reachable = reachable;
+        contact.urgent |= reachable;
+        replicas.values().forEach(replica -> replica.contactChanged(contact));
+    }
+
+    /** Does all that is due after the inputs since the last step, and sends at most one frame to each member. */
+    public void step() {
+        readClock();
+        long durable = store.synced();
+        if (durable > synced) {
+            synced = durable;
+            diskProgressAt = now;
+            waitingForDisk.forEach(this::schedule);
+            waitingForDisk.removeIf(replica -> replica.ticket <= synced);
+        }
+        if (now - nextTick >= 0) {
+            tick();
+        }
+        // a replica that is scheduled again by its own step waits for the next, so that a step always ends
+        for (int left = dirty.size(); left > 0; left--) {
+            Replica replica = dirty.removeFirst();
+            replica.isDirty = false;
+            replica.step();
+        }
+        flush();
+        if (wanted > asked) {
+            diskProgressAt = asked == synced ? now : diskProgressAt;
+            asked = wanted;
+            store.sync();
+        }
+    }
+
+    /** When the next step is needed, if no input comes before. */
+    public long deadline() {
+        if (!dirty.isEmpty()) {
+            return now;
+        }
+        return lingers && lingersUntil - nextTick < 0 ? lingersUntil : nextTick;
+    }
+
+    /** A member that was paused has not listened, so it does not count that time as the silence of others. */
+    private void readClock() {
+        long before = now;
+        now = ports.now();
+        if (now - before > settings.timeout() / 2) {
+            for (Contact contact : contacts) {
+                contact.heardAt += contact.reachable ? now - before - settings.retry() : 0;
+            }
+        }
+    }
+
+    private void tick() {
+        nextTick = now + settings.retry();
+        for (Contact contact : contacts) {
+            if (contact.reachable && !hears(contact)) {
+                changed(contact, false);
+            }
+            contact.urgent |= !contact.sentSinceTick && (contact.seats > 0 || hears(contact));
+            contact.sentSinceTick = false;
+        }
+        for (String log : store.overdue()) {
+            Replica replica = replicas.get(log);
+            if (replica != null) {
+                replica.compact();
+            }
+        }
+        for (int i = 0, count = awake.size(); i < count; i++) {
+            Replica replica = awake.get(i);
+            replica.isAwake = replica.tick();
+        }
+        awake.removeIf(replica -> !replica.isAwake);
+        wanted = appended;
+    }
+
+    private boolean hears(Contact contact) {
+        return now - contact.heardAt <= settings.timeout();
+    }
+
+    private void flush() {
+        boolean overdue = lingers && now - lingersUntil >= 0;
+        boolean diskWorks = asked <= synced || now - diskProgressAt <= settings.timeout();
+        lingers = false;
+        for (Contact contact : contacts) {
+            if (!contact.urgent && !(overdue && !contact.pending.isEmpty())) {
+                lingers |= !contact.pending.isEmpty();
+                continue;
+            }
+            List<Packet> packets = new ArrayList<>(contact.refusals);
+            for (Peer peer : contact.pending) {
+                packets.add(peer.owner.take(peer));
+            }
+            contact.refusals.clear();
+            contact.pending.clear();
+            contact.urgent = false;
+            contact.sentSinceTick = !packets.isEmpty();
+            ports.send(contact.name, new Frame(disk, boot, diskWorks && hears(contact), packets));
+        }
+    }
+
+    /** Stops all logs, and fails what waits. */
+    public void stop(String why) {
+        List.copyOf(replicas.values()).forEach(replica -> replica.stop(why));
+    }
+
+    long now() {
+        return now;
+    }
+
+    long synced() {
+        return synced;
+    }
+
+    Contact contact(String peer) {
+        Contact contact = byName.get(peer);
+        if (contact == null) {
+            contact = new Contact(peer, now);
+            byName.put(peer, contact);
+            contacts.add(contact);
+        }
+        return contact;
+    }
+
+    void posted(Contact contact, boolean mayWait) {
+        contact.urgent |= !mayWait;
+        if (mayWait && !lingers) {
+            lingers = true;
+            lingersUntil = now + LINGER;
+        }
+    }
+
+    /** Gives the replica a step, and ticks until it has nothing left to do. */
+    void wake(Replica replica) {
+        schedule(replica);
+        if (!replica.isAwake) {
+            replica.isAwake = true;
+            awake.add(replica);
+        }
+    }
+
+    void schedule(Replica replica) {
+        if (!replica.isDirty) {
+            replica.isDirty = true;
+            dirty.add(replica);
+        }
+    }
+
+    /** Appends an entry that becomes durable with the next sync, at the next tick at the latest. */
+    void append(String log, Entry entry) {
+        if (store.isDurable()) {
+            appended = store.append(log, entry);
+        }
+    }
+
+    /** Appends an entry to a durable store, syncs it in this step, and gives the replica a step when that is done. */
+    long appendAndSync(Replica replica, Entry entry) {
+        appended = store.append(replica.log, entry);
+        wanted = appended;
+        if (replica.ticket <= synced) {
+            waitingForDisk.add(replica);
+        }
+        replica.ticket = appended;
+        return appended;
+    }
+}

@@ -1,0 +1,182 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Change;
+import dev.earshot.log.data.Config;
+import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.Part;
+import dev.earshot.log.data.Seat;
+import dev.earshot.log.slot.SlotProtocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The configurations of the slots in the window. A change that slot s decides holds from slot s + {@link Limits#WINDOW}
+ * on, so whoever may take part in a slot knows its voters and its leader, and all know the same.
+ */
+final class Membership {
+    /** A configuration, the first slot that it holds for, and the processes of those slots. */
+    record Era(long from, Config config, List<Seat> voters) {
+        Era(long from, Config config) {
+            this(from, config, config.voters());
+        }
+
+        /** The number of the process that this member with this disk runs, or -1. */
+        int process(String name, long disk) {
+            for (int i = 0; i < voters.size(); i++) {
+                if (voters.get(i).disk() == disk && voters.get(i).name().equals(name)) {
+                    return i;
+                }
+            }
+            return -1;
+        }
+
+        int majority() {
+            return voters.size() / 2 + 1;
+        }
+    }
+
+    private final SlotProtocol protocol;
+    private final List<Era> eras = new ArrayList<>();
+    private int version;
+
+    Membership(SlotProtocol protocol) {
+        this.protocol = protocol;
+    }
+
+    void reset(List<Era> all) {
+        eras.clear();
+        eras.addAll(all);
+        version++;
+    }
+
+    /** Oldest first; empty until the log is founded. */
+    List<Era> eras() {
+        return eras;
+    }
+
+    /** Changes whenever the eras do. */
+    int version() {
+        return version;
+    }
+
+    /** The era of the first slot that is not applied. */
+    Era head() {
+        return eras.get(0);
+    }
+
+    /** The era after all changes that are decided. */
+    Era latest() {
+        return eras.get(eras.size() - 1);
+    }
+
+    /** The era of a slot in the window. */
+    Era at(long slot) {
+        int i = eras.size() - 1;
+        while (eras.get(i).from() > slot) {
+            i--;
+        }
+        return eras.get(i);
+    }
+
+    /** Who has to drive the open slots: the latest leader, as soon as it votes in the first of them. */
+    Seat driver() {
+        Seat leader = latest().voters().get(0);
+        return eras.size() == 1 || head().process(leader.name(), leader.disk()) >= 0
+                ? leader
+                : head().voters().get(0);
+    }
+
+    /** The slot has been applied. */
+    void passed(long slot) {
+        if (eras.size() > 1 && eras.get(1).from() <= slot + 1) {
+            eras.remove(0);
+            version++;
+        }
+    }
+
+    void apply(long slot, Part.Takeover takeover) {
+        Config config = latest().config();
+        Seat seat = config.seat(takeover.name());
+        if (seat != null && seat.role() == Seat.Role.VOTER && at(slot).config().epoch() == config.epoch()) {
+            set(slot, config.ledBy(seat.name()));
+        }
+    }
+
+    void apply(long slot, Part.Seated seated) {
+        Config config = latest().config();
+        Seat seat = config.seat(seated.name());
+        if (seat != null) {
+            boolean promoted = seat.role() == Seat.Role.JOINING
+                    && protocol.refuses(latest().voters().size() + 1).isEmpty();
+            Seat.Role role = promoted ? Seat.Role.VOTER : seat.role();
+            set(slot, config.with(seat.name(), new Seat(seat.name(), seat.address(), seated.disk(), role)));
+        }
+    }
+
+    /** Makes the change, or says why not. */
+    Optional<String> apply(long slot, Change change) {
+        Config config = latest().config();
+        Seat seat = config.seat(change.name());
+        Optional<String> refusal = refusal(change, seat);
+        if (refusal.isEmpty()) {
+            set(
+                    slot,
+                    switch (change.kind()) {
+                        case LEAD -> config.ledBy(change.name());
+                        case REMOVE -> config.with(change.name(), null);
+                        case VOTER, LEARNER -> config.with(change.name(), changed(seat, change));
+                    });
+        }
+        return refusal;
+    }
+
+    private static Seat changed(@Nullable Seat seat, Change change) {
+        boolean votes = seat != null && seat.role() == Seat.Role.VOTER;
+        return new Seat(
+                change.name(),
+                seat != null && change.address().isEmpty() ? seat.address() : change.address(),
+                seat == null ? 0 : seat.disk(),
+                change.kind() == Change.Kind.LEARNER ? Seat.Role.LEARNER : votes ? Seat.Role.VOTER : Seat.Role.JOINING);
+    }
+
+    private Optional<String> refusal(Change change, @Nullable Seat seat) {
+        List<Seat> seats = latest().config().seats();
+        String name = change.name();
+        boolean adds = change.kind() == Change.Kind.VOTER || change.kind() == Change.Kind.LEARNER;
+        boolean votes = seat != null && seat.role() == Seat.Role.VOTER;
+        if (seat == null && !adds) {
+            return Optional.of(name + " is not a member; the members are "
+                    + String.join(", ", seats.stream().map(Seat::name).toList()));
+        }
+        if (change.kind() == Change.Kind.LEAD) {
+            return votes ? Optional.empty() : Optional.of(name + " does not vote, so it cannot lead");
+        }
+        if (seat == null && (name.isEmpty() || change.address().isEmpty())) {
+            return Optional.of("a new member needs a name and an address");
+        }
+        if (name.length() > Limits.NAME || change.address().length() > Limits.NAME) {
+            return Optional.of("a name or an address has at most " + Limits.NAME + " characters");
+        }
+        if (seat == null && seats.size() >= Limits.MEMBERS) {
+            return Optional.of("a log has at most " + Limits.MEMBERS + " members; remove one first");
+        }
+        int n = latest().voters().size() + (change.kind() == Change.Kind.VOTER ? 1 : 0) - (votes ? 1 : 0);
+        return n == 0
+                ? Optional.of(name + " is the last voter; add another first")
+                : protocol.refuses(n).map(why -> "the protocol does not allow " + n + " voters: " + why);
+    }
+
+    private void set(long slot, Config config) {
+        if (config.equals(latest().config())) {
+            return;
+        }
+        Era era = new Era(slot + Limits.WINDOW, config);
+        if (latest().from() == era.from()) {
+            eras.remove(eras.size() - 1);
+        }
+        eras.add(era);
+        version++;
+    }
+}

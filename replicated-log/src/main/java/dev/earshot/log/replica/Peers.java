@@ -1,0 +1,108 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.message.Message;
+import dev.earshot.log.message.Packet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/** The other members of one log, and the messages for them. */
+final class Peers {
+    private record Held(Peer to, Message message, long ticket, boolean mayWait) {}
+
+    private final Host host;
+    private final Function<List<Message>, Packet> header;
+    private final List<Peer> all = new ArrayList<>();
+
+    /** Messages that wait for the disk, in the order in which they were sent. */
+    private final List<Held> held = new ArrayList<>();
+
+    Peers(Host host, Function<List<Message>, Packet> header) {
+        this.host = host;
+        this.header = header;
+    }
+
+    List<Peer> all() {
+        return all;
+    }
+
+    Peer get(String name) {
+        for (Peer peer : all) {
+            if (peer.name().equals(name)) {
+                return peer;
+            }
+        }
+        Peer peer = new Peer(host.contact(name), this, host.now());
+        all.add(peer);
+        return peer;
+    }
+
+    /** Makes those with these addresses the members. This member's own settings locate a founder until it moves. */
+    void seat(Map<String, String> addresses) {
+        addresses.forEach((name, address) -> {
+            if (!name.equals(host.name)) {
+                Peer peer = get(name);
+                if (peer.address == null ? !host.founders.containsKey(name) : !peer.address.equals(address)) {
+                    host.ports.locate(name, address);
+                }
+                peer.address = address;
+            }
+        });
+        for (Peer peer : all) {
+            setMember(peer, addresses.containsKey(peer.name()));
+        }
+    }
+
+    static void setMember(Peer peer, boolean isMember) {
+        peer.contact.seats += Boolean.compare(isMember, peer.isMember);
+        peer.isMember = isMember;
+    }
+
+    void send(Peer to, Message message) {
+        send(to, message, 0, false);
+    }
+
+    /** Sends once the ticket is durable. A message that may wait rides on the next one, or leaves soon. */
+    void send(Peer to, Message message, long ticket, boolean mayWait) {
+        if (ticket > host.synced()) {
+            held.add(new Held(to, message, ticket, mayWait));
+            return;
+        }
+        if (to.outbox.isEmpty()) {
+            to.contact.pending.add(to);
+        }
+        to.outbox.add(message);
+        host.posted(to.contact, mayWait && to.eagerUntil - host.now() <= 0);
+    }
+
+    /** Sends to all members that are reachable. */
+    void broadcast(Message message) {
+        for (Peer peer : all) {
+            if (peer.isMember && peer.contact.reachable) {
+                send(peer, message);
+            }
+        }
+    }
+
+    /** Sends what has become durable. */
+    void release() {
+        int kept = 0;
+        for (int i = 0; i < held.size(); i++) {
+            Held each = held.get(i);
+            if (each.ticket() <= host.synced()) {
+                send(each.to(), each.message(), 0, each.mayWait());
+            } else {
+                held.set(kept++, each);
+            }
+        }
+        held.subList(kept, held.size()).clear();
+    }
+
+    /** Takes the messages for a peer, under the log's present position. */
+    Packet take(Peer peer) {
+        List<Message> messages = peer.outbox;
+        peer.outbox = new ArrayList<>();
+        return header.apply(messages);
+    }
+}

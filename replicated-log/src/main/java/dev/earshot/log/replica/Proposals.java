@@ -1,0 +1,75 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.Part;
+import dev.earshot.log.message.Message;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** What waits for a slot at the leader. All that arrives between two steps, or while the window is full, forms a batch. */
+final class Proposals {
+    /** Beyond this weight chunks are dropped; their sessions repeat them. */
+    private static final long MOST_BYTES = 64 << 20;
+
+    private record Key(long session, long number) {}
+
+    private final Host host;
+    private final ArrayDeque<Message.Submit> chunks = new ArrayDeque<>();
+    private final Set<Key> keys = new HashSet<>();
+    private final Set<Part.Seated> seated = new LinkedHashSet<>();
+    private long bytes;
+    private long nonce;
+
+    Proposals(Host host) {
+        this.host = host;
+        this.nonce = host.ports.random();
+    }
+
+    boolean isEmpty() {
+        return chunks.isEmpty() && seated.isEmpty();
+    }
+
+    void add(Message.Submit submit) {
+        Chunk chunk = submit.chunk();
+        if (bytes < MOST_BYTES && keys.add(new Key(chunk.session(), chunk.number()))) {
+            chunks.add(submit);
+            bytes += chunk.weight();
+        }
+    }
+
+    void add(Part.Seated part) {
+        seated.add(part);
+    }
+
+    /** The next batch, which is empty if nothing waits. */
+    Batch take() {
+        List<Part> parts = new ArrayList<>(seated);
+        seated.clear();
+        for (long least = bytes - Limits.BATCH; bytes > least && !chunks.isEmpty(); ) {
+            parts.add(remove().chunk());
+        }
+        return new Batch(host.ports.millis(), nonce++, host.name, parts);
+    }
+
+    /** Hands over all chunks, because this member does not lead. */
+    void drain(Consumer<Message.Submit> to) {
+        seated.clear();
+        while (!chunks.isEmpty()) {
+            to.accept(remove());
+        }
+    }
+
+    private Message.Submit remove() {
+        Message.Submit submit = chunks.removeFirst();
+        keys.remove(new Key(submit.chunk().session(), submit.chunk().number()));
+        bytes -= submit.chunk().weight();
+        return submit;
+    }
+}

@@ -1,0 +1,176 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Seat;
+import dev.earshot.log.message.Message;
+import dev.earshot.log.session.Failure;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Linearizable reads that write nothing, at any member. A slot is decided only after a majority of its voters has
+ * touched it. So if, after a read began, a majority of the voters of slot s + 1 had touched nothing beyond s, then
+ * nothing beyond s had been applied anywhere, and the state after s is recent enough.
+ *
+ * <p>A lease keeps such answers valid: those who give it touch further slots only after the holder has.
+ */
+final class Reads {
+    private record Reply(long disk, long touched, long promise) {}
+
+    /** One question to all members, for the reads that began before it. */
+    private static final class Poll {
+        final long number;
+        final long askedAt;
+        final boolean asksLease;
+        final List<Reading> readings;
+        final Map<String, Reply> replies = new HashMap<>();
+
+        Poll(long number, long askedAt, boolean asksLease, List<Reading> readings) {
+            this.number = number;
+            this.askedAt = askedAt;
+            this.asksLease = asksLease;
+            this.readings = readings;
+        }
+    }
+
+    /** A read that began at this time, when this member had touched this slot. */
+    private record Leased(Reading reading, Poll lease, long beganAt, long touched) {}
+
+    private final Host host;
+    private final State state;
+    private final Peers peers;
+    private final Window window;
+    private final ArrayDeque<Leased> leased = new ArrayDeque<>();
+    private List<Reading> waiting = new ArrayList<>();
+    private boolean wantsLease;
+    private @Nullable Poll poll;
+    private @Nullable Poll lease;
+    private long polls;
+    private long since;
+
+    Reads(Host host, State state, Peers peers, Window window) {
+        this.host = host;
+        this.state = state;
+        this.peers = peers;
+        this.window = window;
+        polls = host.ports.random();
+    }
+
+    boolean isIdle() {
+        return poll == null && waiting.isEmpty() && leased.isEmpty();
+    }
+
+    void read(boolean byLease, Reading reading) {
+        if (isIdle()) {
+            since = host.now();
+        }
+        if (byLease && lease != null) {
+            long now = host.ports.now();
+            leased.add(new Leased(reading, lease, now, window.touched()));
+            wantsLease |= now - lease.askedAt > host.settings.promise() / 2;
+        } else {
+            waiting.add(reading);
+            wantsLease |= byLease;
+        }
+    }
+
+    void replied(Peer from, Message.Probed probed) {
+        // a majority has ended the poll, and later replies still strengthen its lease
+        Poll asked = poll != null && poll.number == probed.number() ? poll : lease;
+        if (asked != null && asked.number == probed.number()) {
+            asked.replies.putIfAbsent(from.name(), new Reply(from.contact.disk, probed.touched(), probed.promise()));
+        }
+    }
+
+    /** Serves the reads that can be, and asks for the others. */
+    void step() {
+        for (int left = leased.size(); left > 0 && leased.getFirst().touched() <= state.slot; left--) {
+            Leased read = leased.removeFirst();
+            if (isConfirmed(read.lease(), true, read.beganAt())) {
+                since = host.now();
+                read.reading().ready(state.index);
+            } else {
+                waiting.add(read.reading());
+                wantsLease = true;
+            }
+        }
+        finishPoll();
+        if (poll == null && (wantsLease || !waiting.isEmpty())) {
+            Poll next = new Poll(++polls, host.ports.now(), wantsLease, waiting);
+            next.replies.put(host.name, new Reply(host.disk, window.touched(), Long.MAX_VALUE));
+            poll = next;
+            waiting = new ArrayList<>();
+            wantsLease = false;
+            ask(next);
+            finishPoll();
+        }
+    }
+
+    private void finishPoll() {
+        Poll done = poll;
+        if (done != null && isConfirmed(done, false, 0)) {
+            poll = null;
+            lease = done.asksLease ? done : lease;
+            wantsLease &= !done.asksLease;
+            since = host.now();
+            done.readings.forEach(reading -> reading.ready(state.index));
+        }
+    }
+
+    private boolean isConfirmed(Poll asked, boolean byLease, long at) {
+        Membership.Era era = state.membership.head();
+        int count = 0;
+        for (Seat voter : era.voters()) {
+            Reply reply = asked.replies.get(voter.name());
+            if (reply != null
+                    && reply.disk() == voter.disk()
+                    && reply.touched() <= state.slot
+                    && (!byLease || (at - asked.askedAt) * (1 + host.settings.drift()) < reply.promise())) {
+                count++;
+            }
+        }
+        return count >= era.majority();
+    }
+
+    private void ask(Poll asked) {
+        for (Peer peer : peers.all()) {
+            Reply reply = asked.replies.get(peer.name());
+            if (peer.isMember && peer.contact.reachable && (reply == null || reply.disk() != peer.contact.disk)) {
+                asked.replies.remove(peer.name());
+                peers.send(peer, new Message.Probe(asked.number, asked.asksLease));
+            }
+        }
+    }
+
+    /** Asks again or gives up, and says whether reads wait. */
+    boolean tick() {
+        if (!isIdle() && host.now() - since > host.settings.patience()) {
+            fail(
+                    Failure.TIMEOUT,
+                    "no majority of the members confirmed the read within " + host.settings.patience() / 1_000_000
+                            + " ms; see whether they are up");
+        } else if (poll != null && host.now() - poll.askedAt >= host.settings.retry()) {
+            // a member that has restarted may have forgotten the slots that it named
+            poll.replies
+                    .entrySet()
+                    .removeIf(it ->
+                            it.getValue().touched() > state.slot && !it.getKey().equals(host.name));
+            ask(poll);
+        }
+        return !isIdle();
+    }
+
+    void fail(Failure failure, String why) {
+        List<Reading> failed = new ArrayList<>(poll == null ? List.of() : poll.readings);
+        failed.addAll(waiting);
+        leased.forEach(read -> failed.add(read.reading()));
+        poll = null;
+        waiting.clear();
+        leased.clear();
+        wantsLease = false;
+        failed.forEach(reading -> reading.failed(failure, why));
+    }
+}

@@ -1,0 +1,632 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Answers;
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.Part;
+import dev.earshot.log.data.Seat;
+import dev.earshot.log.message.Message;
+import dev.earshot.log.message.Packet;
+import dev.earshot.log.session.Failure;
+import dev.earshot.log.session.Request;
+import dev.earshot.log.store.Entry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One log at one member. It hands each message to the part that it concerns, and applies what is decided. */
+public final class Replica {
+    private static final byte[] EMPTY = {};
+
+    final String log;
+
+    /** The host's marks: whether a step is due, whether it gets ticks, and the last ticket that it waits for. */
+    boolean isDirty;
+
+    boolean isAwake;
+    long ticket;
+
+    private final Host host;
+    private final State state;
+    private final Peers peers;
+    private final Promise promise;
+    private final Window window;
+    private final Election election;
+    private final Proposals proposals;
+    private final Requests requests;
+    private final Reads reads;
+    private final Tail tail;
+    private final Snapshots snapshots;
+    private final Donor donor;
+    private final CatchUp catchUp;
+    private final Digests digests;
+    private @Nullable Founding founding;
+    private @Nullable String stopped;
+
+    /** The version of the membership that the peers follow. */
+    private int seated = -1;
+
+    /** The last slot that another member has touched, and the last that all have applied, as they have said. */
+    private long touchedElsewhere;
+
+    private long floor;
+    private long slotAtTick;
+    private boolean hasWarned;
+
+    Replica(Host host, String log, Application application) {
+        this.host = host;
+        this.log = log;
+        state = new State(host.protocol, application);
+        peers = new Peers(host, this::packet);
+        promise = new Promise(host, state);
+        window = new Window(host, this, state, peers, promise);
+        election = new Election(host, state, peers);
+        proposals = new Proposals(host);
+        requests = new Requests(host, state, peers, election, proposals);
+        reads = new Reads(host, state, peers, window);
+        tail = new Tail(host);
+        snapshots = new Snapshots(host, this, state);
+        donor = new Donor(host, log, peers, tail, snapshots);
+        catchUp = new CatchUp(host, this, state, peers, snapshots);
+        digests = new Digests(host, this, state, peers);
+    }
+
+    /** Appends a command, or changes the membership. */
+    public void submit(Request request) {
+        if (stopped != null) {
+            request.failed(Failure.STOPPED, stopped);
+            return;
+        }
+        requests.submit(request);
+        host.wake(this);
+    }
+
+    /** Passes on a chunk of a client's session. That session's answers go to the consumer, once they are applied here. */
+    public void relay(Chunk chunk, Consumer<Answers> to) {
+        if (stopped == null) {
+            requests.relay(chunk, to);
+            host.wake(this);
+        }
+    }
+
+    /** The client of this session is gone. */
+    public void forget(long session) {
+        requests.forget(session);
+    }
+
+    /** Calls back when the state has all commands that were answered anywhere before this call. */
+    public void read(boolean byLease, Reading reading) {
+        if (stopped != null) {
+            reading.failed(Failure.STOPPED, stopped);
+        } else if (host.protocol.decidesByMajority()) {
+            reads.read(byLease, reading);
+            host.wake(this);
+        } else {
+            submit(new Barrier(reading));
+        }
+    }
+
+    /** A read that goes through the log, which is right for any protocol. */
+    private final class Barrier implements Request {
+        private final Reading reading;
+
+        Barrier(Reading reading) {
+            this.reading = reading;
+        }
+
+        @Override
+        public byte[] command() {
+            return EMPTY;
+        }
+
+        @Override
+        public Chunk.Kind kind() {
+            return Chunk.Kind.BARRIER;
+        }
+
+        @Override
+        public void answered(long index, byte[] answer) {
+            if (stopped == null) {
+                reading.ready(state.index);
+            } else {
+                reading.failed(Failure.STOPPED, stopped);
+            }
+        }
+
+        @Override
+        public void failed(Failure failure, String message) {
+            reading.failed(failure, message);
+        }
+    }
+
+    /** The name of the log. */
+    public String name() {
+        return log;
+    }
+
+    /** The index of the last applied command. */
+    public long applied() {
+        return state.index;
+    }
+
+    /** Why it has stopped, if it has. */
+    public @Nullable String stopped() {
+        return stopped;
+    }
+
+    /** The leader, unless it is missed or has no quorum. */
+    public @Nullable Seat leader() {
+        if (state.isBlank() || stopped != null) {
+            return null;
+        }
+        Seat leader = state.membership.latest().voters().get(0);
+        return election.isAble(leader) ? leader : null;
+    }
+
+    /** How it stands. */
+    public Position position() {
+        long commit = state.index;
+        for (Peer peer : peers.all()) {
+            commit = Math.max(commit, peer.index);
+        }
+        List<Position.Member> members = new ArrayList<>();
+        for (Seat seat : state.isBlank()
+                ? List.<Seat>of()
+                : state.membership.latest().config().seats()) {
+            Peer peer = seat.name().equals(host.name) ? null : peers.get(seat.name());
+            members.add(
+                    peer == null
+                            ? new Position.Member(seat, stopped == null, state.index, election.isSelf(seat))
+                            : new Position.Member(seat, peer.isUp(), peer.index, seat.disk() != 0 && peer.holds(seat)));
+        }
+        Seat leader = leader();
+        return new Position(
+                leader == null ? null : leader.name(),
+                Math.max(state.slot, 0),
+                commit,
+                state.index,
+                Math.max(snapshots.slot, 0),
+                state.isBlank() ? 0 : state.membership.latest().config().epoch(),
+                members,
+                stopped);
+    }
+
+    /** Stops taking part. This host cannot open the log again. */
+    public void close() {
+        stop("the log " + log + " is closed");
+    }
+
+    void stop(String why) {
+        if (stopped != null) {
+            return;
+        }
+        stopped = why;
+        peers.broadcast(new Message.Absent());
+        peers.all().forEach(peer -> Peers.setMember(peer, false));
+        host.schedule(this);
+        tail.reset(state.slot);
+        donor.stop();
+        catchUp.discard();
+        requests.stop(why);
+        reads.fail(Failure.STOPPED, why);
+    }
+
+    void notice(String line) {
+        host.ports.notice("log " + log + ": " + line);
+    }
+
+    /** Runs something that may stop this replica, unless it has stopped. */
+    void guarded(Runnable action) {
+        if (stopped == null) {
+            try {
+                action.run();
+                host.wake(this);
+            } catch (Halt halt) {
+                halt(halt);
+            }
+        }
+    }
+
+    private void halt(Halt halt) {
+        notice("stopped: " + halt.getMessage());
+        stop("the log " + log + " has stopped: " + halt.getMessage());
+    }
+
+    /** Rebuilds the state from the snapshot and the entries. A replica that fails to do so never takes part. */
+    void recover() {
+        try {
+            guarded(this::replay);
+        } catch (RuntimeException e) {
+            stop("the log " + log + " could not be recovered: " + e.getMessage());
+            throw e;
+        }
+    }
+
+    private void replay() {
+        snapshots.restore();
+        tail.reset(Math.max(state.slot, 0));
+        Map<Long, Entry.Voted> states = new HashMap<>();
+        for (Entry entry : host.store.recover(log)) {
+            if (entry instanceof Entry.Founded founded && state.isBlank()) {
+                state.found(founded.lineage(), founded.config());
+                donor.genesis = founded.config();
+            } else if (entry instanceof Entry.Voted voted) {
+                states.put(voted.slot(), voted);
+            } else if (entry instanceof Entry.Chosen chosen && !state.isBlank() && chosen.slot() == state.slot + 1) {
+                states.remove(chosen.slot());
+                apply(chosen.value());
+            }
+        }
+        if (state.isBlank()) {
+            founding = new Founding(host, log, peers);
+            host.founders.keySet().stream()
+                    .filter(name -> !name.equals(host.name))
+                    .forEach(name -> Peers.setMember(peers.get(name), true));
+        } else {
+            window.recover(states.values());
+            promise.restarted();
+            reseat();
+        }
+    }
+
+    private void found(Entry.Founded founded) {
+        founding = null;
+        host.append(log, founded);
+        state.found(founded.lineage(), founded.config());
+        donor.genesis = founded.config();
+        reseat();
+    }
+
+    /** Goes on from the snapshot that has been fetched. */
+    void restore() {
+        if (snapshots.restore()) {
+            founding = null;
+            tail.reset(state.slot);
+            window.jumped();
+            reseat();
+            requests.repeat();
+        }
+    }
+
+    /** The store wants to delete segments that this log still needs. */
+    void compact() {
+        guarded(snapshots::take);
+    }
+
+    /** Follows a change of the membership, and tells the members at once. */
+    private void reseat() {
+        if (seated != state.membership.version()) {
+            seated = state.membership.version();
+            peers.broadcast(status(false));
+            Map<String, String> addresses = new LinkedHashMap<>();
+            for (Membership.Era era : state.membership.eras()) {
+                era.config().seats().forEach(seat -> addresses.put(seat.name(), seat.address()));
+            }
+            peers.seat(addresses);
+            for (Peer peer : peers.all()) {
+                if (peer.isMember && peer.commit < 0 && peer.contact.reachable) {
+                    peers.send(peer, status(true));
+                }
+            }
+        }
+    }
+
+    private Message status(boolean asks) {
+        return new Message.Status(election.isQuorate(), asks);
+    }
+
+    private Packet packet(List<Message> messages) {
+        return new Packet(log, state.lineage, state.slot, state.index, window.touched(), floor, messages);
+    }
+
+    /** The member has restarted, or has become reachable or unreachable. */
+    void contactChanged(Contact contact) {
+        for (Peer peer : peers.all()) {
+            if (peer.contact == contact && stopped == null) {
+                if (contact.reachable) {
+                    peer.commit = Peer.UNKNOWN;
+                    peer.absent = false;
+                    peer.quorate = true;
+                    digests.forget(contact.name);
+                }
+                if (founding != null) {
+                    founding.forget(contact.name);
+                }
+                host.wake(this);
+            }
+        }
+    }
+
+    /** Takes a packet, unless this replica has stopped or the packet is of another founding. */
+    boolean receive(Contact contact, Packet packet) {
+        if (stopped != null) {
+            return false;
+        }
+        Peer from = peers.get(contact.name);
+        host.wake(this);
+        if (packet.lineage() != 0 && state.lineage != 0 && packet.lineage() != state.lineage) {
+            warn(contact.name
+                    + " has another log of this name, which was founded apart; give one of them an empty folder");
+            absent(from);
+            return false;
+        }
+        from.absent = packet.lineage() == 0;
+        from.commit = packet.commit();
+        from.index = packet.index();
+        touchedElsewhere = Math.max(touchedElsewhere, packet.touched());
+        floor = packet.floor() > 0 ? packet.floor() : floor;
+        if (founding != null && packet.lineage() != 0) {
+            founding.forget(contact.name);
+        }
+        try {
+            for (Message message : packet.messages()) {
+                if (message instanceof Message.Absent) {
+                    absent(from);
+                } else if (state.isBlank()) {
+                    receiveBlank(from, packet, message);
+                } else if (packet.lineage() == 0) {
+                    receiveFromBlank(from, message);
+                } else {
+                    receive(from, packet, message);
+                }
+            }
+        } catch (Halt halt) {
+            halt(halt);
+        }
+        return true;
+    }
+
+    /** It is asked again only when there is something new. */
+    private void absent(Peer peer) {
+        peer.absent = true;
+        peer.commit = state.slot;
+        peer.index = -1;
+    }
+
+    private void warn(String line) {
+        if (!hasWarned) {
+            hasWarned = true;
+            notice(line);
+        }
+    }
+
+    private void receiveBlank(Peer from, Packet packet, Message message) {
+        if (message instanceof Message.Blank blank && founding != null && !founding.heard(from, blank)) {
+            warn(from.name() + " was given other founders than " + host.founders + "; give all the same");
+        } else if (message instanceof Message.Genesis genesis && !snapshots.isWriting()) {
+            found(new Entry.Founded(packet.lineage(), genesis.config()));
+        } else if (message instanceof Message.Piece piece) {
+            catchUp.piece(from, piece);
+        }
+    }
+
+    private void receiveFromBlank(Peer from, Message message) {
+        if (message instanceof Message.Blank) {
+            peers.send(from, status(false));
+        } else if (message instanceof Message.Fetch) {
+            donor.fetch(from, -1);
+        } else if (message instanceof Message.FetchPiece asked) {
+            donor.fetchPiece(from, -1, asked);
+        }
+    }
+
+    private void receive(Peer from, Packet packet, Message message) {
+        if (message instanceof Message.OfSlot ofSlot) {
+            if (ofSlot instanceof Message.Wake && ofSlot.slot() <= state.slot) {
+                peers.send(from, status(false));
+            }
+            window.receive(from, from.contact.disk, ofSlot);
+        } else if (message instanceof Message.Submit submit) {
+            from.eagerUntil = host.now() + host.settings.timeout();
+            requests.received(submit);
+        } else if (message instanceof Message.Decided decided) {
+            window.learn(decided.slot(), decided.value());
+            commit();
+        } else if (message instanceof Message.Probe probe) {
+            probed(from, probe);
+        } else if (message instanceof Message.Probed probed) {
+            reads.replied(from, probed);
+        } else if (message instanceof Message.Status status) {
+            from.quorate = status.quorate();
+            if (status.asks()) {
+                peers.send(from, status(false));
+            }
+            seatIfCaughtUp(from);
+        } else if (message instanceof Message.Canvass canvass && !election.canvassed(from, canvass)) {
+            peers.send(from, status(false));
+        } else if (message instanceof Message.Support support) {
+            election.supported(from, support);
+        } else if (message instanceof Message.Fetch) {
+            donor.fetch(from, packet.commit());
+        } else if (message instanceof Message.FetchPiece asked) {
+            donor.fetchPiece(from, packet.commit(), asked);
+        } else if (message instanceof Message.Fetched) {
+            catchUp.fetched(from);
+        } else if (message instanceof Message.Piece piece) {
+            catchUp.piece(from, piece);
+        } else if (message instanceof Message.Digest digest) {
+            digests.received(from, digest);
+        }
+    }
+
+    private void probed(Peer from, Message.Probe probe) {
+        boolean promises = probe.lease() && state.membership.driver().name().equals(from.name()) && !election.drives();
+        from.eagerUntil = host.now() + host.settings.timeout();
+        peers.send(
+                from, new Message.Probed(probe.number(), window.touched(), promises ? promise.give(from.name()) : 0));
+    }
+
+    /** The leader seats a member that is joining or has a new disk, when it has what was applied at the last tick. */
+    private void seatIfCaughtUp(Peer peer) {
+        if (peer.commit >= slotAtTick && lacksSeat(peer) && election.isSelf(state.membership.driver())) {
+            proposals.add(new Part.Seated(peer.name(), peer.contact.disk));
+        }
+    }
+
+    private boolean lacksSeat(Peer peer) {
+        Membership.Era latest = state.membership.latest();
+        Seat seat = latest.config().seat(peer.name());
+        return seat != null
+                && (!peer.holds(seat)
+                        || (seat.role() == Seat.Role.JOINING
+                                && host.protocol
+                                        .refuses(latest.voters().size() + 1)
+                                        .isEmpty()));
+    }
+
+    /** Does what the inputs since the last step have made possible. */
+    void step() {
+        if (stopped != null) {
+            return;
+        }
+        try {
+            if (founding != null) {
+                stepBlank(founding);
+            }
+            if (!state.isBlank()) {
+                stepFounded();
+            }
+        } catch (Halt halt) {
+            halt(halt);
+        }
+    }
+
+    private void stepBlank(Founding blank) {
+        Entry.Founded founded = snapshots.isWriting() ? null : blank.result();
+        if (founded == null) {
+            blank.ask();
+            catchUp.step(false);
+        } else {
+            peers.broadcast(new Message.Genesis(founded.config()));
+            found(founded);
+        }
+    }
+
+    private void stepFounded() {
+        commit();
+        catchUp.step(window.isHeadRunning());
+        reads.step();
+        requests.send(catchUp.source() != null);
+        requests.answer();
+        if (stopped != null) {
+            return;
+        }
+        if (election.drives() && promise.allows(host.name)) {
+            long through = election.isCandidate()
+                    ? Long.MAX_VALUE
+                    : state.membership.latest().from() - 1;
+            window.drive(proposals, Math.max(through, touchedElsewhere));
+        }
+        snapshots.step();
+        donor.step();
+    }
+
+    /** Applies the slots that are decided, in order. */
+    private void commit() {
+        // the news of a decision leaves before a header that counts it
+        peers.release();
+        long before = state.slot;
+        for (Batch value = window.decided(); value != null && stopped == null; value = window.decided()) {
+            host.append(log, new Entry.Chosen(state.slot + 1, value));
+            teachLearners(value);
+            apply(value);
+            window.advanced();
+            reseat();
+            digests.applied();
+        }
+        if (state.slot > before) {
+            if (election.isSelf(state.membership.driver())) {
+                floor = lowestCommit();
+            }
+            tail.trim(floor - 2 * Limits.WINDOW, 2 * snapshots.interval());
+        }
+        requests.answer();
+    }
+
+    private void apply(Batch value) {
+        state.apply(value, requests::answered);
+        snapshots.applied(value);
+        tail.add(value);
+    }
+
+    /** The leader sends the value of the next slot to the members that took no part in it. */
+    private void teachLearners(Batch value) {
+        Membership.Era era = state.membership.head();
+        if (election.isSelf(state.membership.driver())) {
+            for (Peer peer : peers.all()) {
+                if (peer.isMember && peer.isUp() && era.process(peer.name(), peer.contact.disk) < 0) {
+                    peers.send(peer, new Message.Decided(state.slot + 1, value), 0, true);
+                }
+            }
+        }
+    }
+
+    private long lowestCommit() {
+        long lowest = state.slot;
+        for (Peer peer : peers.all()) {
+            lowest = peer.isMember ? Math.min(lowest, peer.commit) : lowest;
+        }
+        return Math.max(lowest, 1);
+    }
+
+    /** Repeats what may have been lost, and says whether ticks are still needed. */
+    boolean tick() {
+        if (stopped != null) {
+            return false;
+        }
+        host.schedule(this);
+        boolean waits = requests.tick() | reads.tick();
+        if (state.isBlank() || stopped != null) {
+            return true;
+        }
+        boolean isBusy = state.slot != slotAtTick;
+        slotAtTick = state.slot;
+        try {
+            if (!isBusy) {
+                digests.announce();
+            }
+        } catch (Halt halt) {
+            halt(halt);
+            return false;
+        }
+        boolean isOpen = Math.max(window.touched(), state.membership.latest().from() - 1) > state.slot;
+        boolean asked = compareProgress(waits || isOpen);
+        return (election.tick() | donor.tick())
+                || waits
+                || isBusy
+                || isOpen
+                || asked
+                || !proposals.isEmpty()
+                || catchUp.source() != null
+                || (election.isSelf(state.membership.driver())
+                        && (touchedElsewhere > state.slot || !election.isQuorate()));
+    }
+
+    /**
+     * The leader asks each member for its position until they agree, and each member asks the leader. A member that
+     * waits for something and misses the leader asks all. Says whether it asked anybody.
+     */
+    private boolean compareProgress(boolean waits) {
+        Seat driver = state.membership.driver();
+        boolean leads = election.isSelf(driver);
+        boolean isAble = election.isAble(driver);
+        boolean asked = false;
+        for (Peer peer : peers.all()) {
+            boolean isDriver = peer.name().equals(driver.name());
+            boolean differs = peer.commit != state.slot;
+            boolean asks = leads
+                    ? differs || !isAble || (peer.isUp() && lacksSeat(peer))
+                    : isDriver ? differs || waits || !isAble : peer.commit == Peer.UNKNOWN || !isAble;
+            if (asks && peer.isMember && peer.contact.reachable) {
+                peers.send(peer, status(true));
+                asked = true;
+            }
+        }
+        return asked;
+    }
+}

@@ -1,0 +1,199 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Answers;
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Change;
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.data.Config;
+import dev.earshot.log.data.Part;
+import dev.earshot.log.session.SessionTable;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.runtime.codec.ByteReader;
+import dev.earshot.runtime.codec.MalformedException;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.zip.CRC32C;
+
+/** All that follows from the decided slots, and is the same at each member: the application, sessions and membership. */
+final class State {
+    /** The version of the part of a snapshot that precedes the application's bytes. */
+    private static final int FORMAT = 1;
+
+    private static final byte[] EMPTY = {};
+
+    final Membership membership;
+    final SessionTable sessions = new SessionTable();
+    private final Application application;
+
+    /** Identifies the founding of the log; 0 while none is known. */
+    long lineage;
+
+    /** The last applied slot; -1 while no founding is known. */
+    long slot = -1;
+
+    /** The index of the last applied command. */
+    long index;
+
+    private long time;
+    private long answersHash;
+
+    State(SlotProtocol protocol, Application application) {
+        this.membership = new Membership(protocol);
+        this.application = application;
+    }
+
+    boolean isBlank() {
+        return slot < 0;
+    }
+
+    void found(long newLineage, Config genesis) {
+        lineage = newLineage;
+        slot = 0;
+        membership.reset(List.of(new Membership.Era(1, genesis)));
+    }
+
+    /** Applies the next slot, and hands over the answers to each of its chunks that has any. */
+    void apply(Batch batch, BiConsumer<Chunk, Answers> answered) {
+        slot++;
+        if (batch.time() > time) {
+            time = batch.time();
+            try {
+                application.advance(time);
+            } catch (RuntimeException | AssertionError | StackOverflowError e) {
+                throw new Halt("the state machine failed to advance its time", e);
+            }
+        }
+        for (Part part : batch.parts()) {
+            if (part instanceof Chunk chunk) {
+                Answers answers = switch (sessions.judge(chunk)) {
+                    case NEXT -> execute(chunk);
+                    case REPEATED -> sessions.answersTo(chunk);
+                    case EARLY -> null;
+                    case EVICTED -> Answers.evicted(chunk);
+                };
+                if (answers != null) {
+                    answered.accept(chunk, answers);
+                }
+            } else if (part instanceof Part.Takeover takeover) {
+                membership.apply(slot, takeover);
+            } else if (part instanceof Part.Seated seated) {
+                membership.apply(slot, seated);
+            }
+        }
+        membership.passed(slot);
+    }
+
+    private Answers execute(Chunk chunk) {
+        byte[][] commands = chunk.commands();
+        Answers answers = new Answers(chunk.session(), chunk.number(), index + 1, new byte[commands.length][]);
+        for (int i = 0; i < commands.length; i++) {
+            byte[] answer = switch (chunk.kind()) {
+                case COMMAND -> command(commands[i]);
+                case CHANGE -> change(commands[i]);
+                case BARRIER -> EMPTY;
+            };
+            index++;
+            answersHash = (answersHash + hash(answer)) * 0x9E3779B97F4A7C15L + 1;
+            answers.answers()[i] = answer;
+        }
+        sessions.applied(chunk, slot, answers);
+        return answers;
+    }
+
+    private byte[] command(byte[] command) {
+        try {
+            return Objects.requireNonNullElse(application.apply(command), EMPTY);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            throw new Halt("the state machine failed on the command with index " + (index + 1), e);
+        }
+    }
+
+    private byte[] change(byte[] command) {
+        try {
+            return membership.apply(slot, Change.of(command)).orElse("").getBytes(StandardCharsets.UTF_8);
+        } catch (MalformedException e) {
+            return "the change is malformed".getBytes(StandardCharsets.UTF_8);
+        }
+    }
+
+    private static int hash(byte[] answer) {
+        if (answer.length <= 32) {
+            return Arrays.hashCode(answer);
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(answer);
+        return (int) crc.getValue();
+    }
+
+    /** A hash of all answers so far and of the application's state. */
+    long digest() {
+        try {
+            return answersHash ^ application.digest();
+        } catch (RuntimeException e) {
+            throw new Halt("the state machine failed to give its digest", e);
+        }
+    }
+
+    /** Captures the state, for another thread to write. */
+    Application.Capture capture() {
+        long[] numbers = {lineage, slot, index, time, answersHash};
+        List<Membership.Era> eras = List.copyOf(membership.eras());
+        SessionTable.Capture table = sessions.capture();
+        Application.Capture user;
+        try {
+            user = application.snapshot();
+        } catch (RuntimeException e) {
+            throw new Halt("the state machine failed to take a snapshot", e);
+        }
+        return stream -> {
+            DataOutputStream out = new DataOutputStream(stream);
+            out.writeInt(FORMAT);
+            for (long number : numbers) {
+                out.writeLong(number);
+            }
+            out.writeInt(eras.size());
+            for (Membership.Era era : eras) {
+                byte[] config = Config.CODEC.bytes(era.config());
+                out.writeLong(era.from());
+                out.writeInt(config.length);
+                out.write(config);
+            }
+            table.writeTo(out);
+            user.writeTo(stream);
+        };
+    }
+
+    /** Replaces the state by a snapshot. */
+    void restore(InputStream stream) throws IOException {
+        DataInputStream in = new DataInputStream(stream);
+        int format = in.readInt();
+        if (format != FORMAT) {
+            throw new Halt("a snapshot has format " + format + ", and this release reads " + FORMAT + "; upgrade it");
+        }
+        lineage = in.readLong();
+        slot = in.readLong();
+        index = in.readLong();
+        time = in.readLong();
+        answersHash = in.readLong();
+        List<Membership.Era> eras = new ArrayList<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            eras.add(new Membership.Era(in.readLong(), Config.CODEC.read(new ByteReader(in.readNBytes(in.readInt())))));
+        }
+        membership.reset(eras);
+        sessions.restore(in);
+        try {
+            application.restore(stream);
+            application.advance(time);
+        } catch (RuntimeException e) {
+            throw new Halt("the state machine failed to restore the snapshot of slot " + slot, e);
+        }
+    }
+}

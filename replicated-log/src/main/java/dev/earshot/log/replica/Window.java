@@ -1,0 +1,297 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Limits;
+import dev.earshot.log.message.Message;
+import dev.earshot.log.slot.Slot;
+import dev.earshot.log.store.Entry;
+import dev.earshot.specs.ProcessHost;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The slots that are not applied yet. The first {@link Limits#WINDOW} have a known configuration and can run; messages
+ * for as many more are kept until they can.
+ */
+final class Window {
+    private static final int KEPT = 2 * Limits.WINDOW;
+    private static final int MOST_EARLY = 4 * Limits.MEMBERS;
+    private static final int LONGEST_BACKOFF = 3;
+
+    private record Early(Peer from, long disk, Message.OfSlot message) {}
+
+    private final class Open implements Slot.Effects {
+        final long number;
+        final List<Early> early = new ArrayList<>();
+
+        @Nullable
+        Slot process;
+
+        /** What another member says was decided. */
+        @Nullable
+        Batch learned;
+
+        boolean isDriven;
+        int timeouts;
+        long dueAt;
+
+        Open(long number) {
+            this.number = number;
+        }
+
+        @Override
+        public void send(int to, Message message, long ticket, boolean mayWait) {
+            Peer peer = peers.get(state.membership.at(number).voters().get(to).name());
+            if (peer.contact.reachable) {
+                peers.send(peer, message, ticket, mayWait);
+            }
+        }
+
+        @Override
+        public long store(ProcessHost<?> from) {
+            if (!host.store.isDurable()) {
+                return 0;
+            }
+            List<Batch> values = new ArrayList<>(2);
+            byte[] fields = host.codecs.writeState(host.protocol.state(from), values);
+            return host.appendAndSync(replica, new Entry.Voted(number, from.round(), fields, values));
+        }
+
+        boolean isDecided() {
+            return learned != null || (process != null && process.decision() != null);
+        }
+    }
+
+    private final Host host;
+    private final Replica replica;
+    private final State state;
+    private final Peers peers;
+    private final Promise promise;
+    private final @Nullable Open[] ring = new Open[KEPT];
+
+    /** The states from before a restart, until their slots run again. */
+    private final Map<Long, Entry.Voted> recovered = new HashMap<>();
+
+    /** This member has taken part in no later slot. */
+    private long touched;
+
+    /** Before a restart, this member may have proposed in the slots up to here without a record of it. */
+    private long forgottenThrough;
+
+    /** A restart would treat the slots up to here as forgotten, so a proposal for them need not wait for the disk. */
+    private long forgettableThrough;
+
+    Window(Host host, Replica replica, State state, Peers peers, Promise promise) {
+        this.host = host;
+        this.replica = replica;
+        this.state = state;
+        this.peers = peers;
+        this.promise = promise;
+    }
+
+    /** Takes the last stored state of each slot that is not applied. */
+    void recover(Collection<Entry.Voted> states) {
+        for (Entry.Voted voted : states) {
+            if (voted.slot() > state.slot) {
+                recovered.put(voted.slot(), voted);
+                touched = Math.max(touched, voted.slot());
+            }
+        }
+        forgottenThrough = touched() + Limits.WINDOW;
+    }
+
+    long touched() {
+        return Math.max(touched, state.slot);
+    }
+
+    /** Whether this member takes part in the first slot. */
+    boolean isHeadRunning() {
+        Open head = find(state.slot + 1);
+        return head != null && head.process != null && head.process.isRunning();
+    }
+
+    private @Nullable Open find(long number) {
+        Open open = ring[(int) (number % KEPT)];
+        return open != null && open.number == number ? open : null;
+    }
+
+    private Open at(long number) {
+        Open open = find(number);
+        if (open == null) {
+            open = new Open(number);
+            ring[(int) (number % KEPT)] = open;
+        }
+        return open;
+    }
+
+    private boolean isKept(long number) {
+        return number > state.slot && number <= state.slot + KEPT;
+    }
+
+    private boolean canRun(long number) {
+        return number <= state.slot + Limits.WINDOW;
+    }
+
+    void learn(long number, Batch value) {
+        if (isKept(number)) {
+            at(number).learned = value;
+        }
+    }
+
+    void receive(Peer from, long disk, Message.OfSlot message) {
+        if (!isKept(message.slot()) || !promise.allows(from.name())) {
+            return;
+        }
+        Open open = at(message.slot());
+        if (open.learned != null) {
+            if (message instanceof Message.Wake) {
+                peers.send(from, new Message.Decided(open.number, open.learned));
+            }
+            return;
+        }
+        if (!canRun(open.number)) {
+            keep(open, new Early(from, disk, message));
+            return;
+        }
+        Membership.Era era = state.membership.at(open.number);
+        int sender = era.process(from.name(), disk);
+        if (sender < 0 || era.process(host.name, host.disk) < 0) {
+            return;
+        }
+        Slot process = resumed(open);
+        if (process == null && message instanceof Message.Said && host.protocol.needsOffers()) {
+            keep(open, new Early(from, disk, message));
+            return;
+        }
+        if (process == null) {
+            process = begin(open);
+            process.join(message instanceof Message.Offer offer ? offer.input() : host.takeover);
+        }
+        process.receive(sender, message);
+        if (message instanceof Message.Wake) {
+            // another member drives the slot, and gets the time to finish
+            open.dueAt = host.now()
+                    + host.settings.timeout() / 2
+                    + Math.floorMod(host.ports.random(), host.settings.timeout() / 2);
+        }
+        deliverEarly(open);
+    }
+
+    private static void keep(Open open, Early early) {
+        if (open.early.size() < MOST_EARLY) {
+            open.early.add(early);
+        }
+    }
+
+    private void deliverEarly(Open open) {
+        if (!open.early.isEmpty()) {
+            List<Early> early = List.copyOf(open.early);
+            open.early.clear();
+            early.forEach(each -> receive(each.from(), each.disk(), each.message()));
+        }
+    }
+
+    /** The process of a slot that can run, if it has begun, in this start of the member or an earlier one. */
+    private @Nullable Slot resumed(Open open) {
+        Entry.Voted voted = recovered.isEmpty() ? null : recovered.remove(open.number);
+        if (voted != null) {
+            begin(open).resume(voted.round(), host.codecs.readState(voted.state(), voted.values()), host.takeover);
+        }
+        return open.process;
+    }
+
+    private Slot begin(Open open) {
+        Membership.Era era = state.membership.at(open.number);
+        Slot.Place place =
+                new Slot.Place(replica.log, open.number, era.voters().size(), era.process(host.name, host.disk));
+        Slot process = new Slot(host.protocol, place, open, host.observer);
+        open.process = process;
+        touched = Math.max(touched, open.number);
+        return process;
+    }
+
+    /** The value of the first slot, once this member may act on it. */
+    @Nullable
+    Batch decided() {
+        Open head = find(state.slot + 1);
+        if (head == null) {
+            return null;
+        }
+        Slot process = head.process;
+        Batch own = process == null || process.ticket() > host.synced() ? null : process.decision();
+        Batch value = own == null ? head.learned : own;
+        if (own != null) {
+            forgettableThrough = head.number + Limits.WINDOW;
+        }
+        if (value != null && host.observer != null) {
+            host.observer.committed(replica.log, head.number, value, own != null);
+        }
+        return value;
+    }
+
+    /** One more slot was applied, so one more can run. */
+    void advanced() {
+        ring[(int) (state.slot % KEPT)] = null;
+        if (!recovered.isEmpty()) {
+            recovered.remove(state.slot);
+        }
+        Open last = find(state.slot + Limits.WINDOW);
+        if (last != null) {
+            deliverEarly(last);
+        }
+    }
+
+    /** A snapshot replaced the state. */
+    void jumped() {
+        recovered.keySet().removeIf(number -> number <= state.slot);
+        for (int i = 0; i < KEPT; i++) {
+            Open open = ring[i];
+            ring[i] = open != null && open.number > state.slot ? open : null;
+        }
+    }
+
+    /**
+     * Drives all slots that can run: proposes in its own while there are proposals, and takes over the others.
+     *
+     * @param through the slots up to here have to be decided, with proposals or without
+     */
+    void drive(Proposals proposals, long through) {
+        long last = Math.max(through, touched);
+        for (long number = state.slot + 1; canRun(number) && (number <= last || !proposals.isEmpty()); number++) {
+            int self = state.membership.at(number).process(host.name, host.disk);
+            if (self >= 0) {
+                drive(at(number), self == 0 && number > forgottenThrough, proposals);
+            }
+        }
+    }
+
+    private void drive(Open open, boolean mayPropose, Proposals proposals) {
+        Slot process = resumed(open);
+        if (open.isDecided()) {
+            return;
+        }
+        if (process == null && mayPropose) {
+            begin(open).propose(proposals.take(), host.takeover, open.number <= forgettableThrough);
+        } else if (process == null) {
+            process = begin(open);
+            process.join(host.takeover);
+            process.takeOver();
+        } else if (!open.isDriven) {
+            process.takeOver();
+        } else if (host.now() - open.dueAt >= 0) {
+            open.timeouts++;
+            process.timedOut(open.timeouts > 1 && open.timeouts % 2 == 1);
+        } else {
+            return;
+        }
+        open.isDriven = true;
+        open.dueAt = host.now() + (host.settings.retry() << Math.min(open.timeouts, LONGEST_BACKOFF));
+        if (open.isDecided()) {
+            host.schedule(replica);
+        }
+    }
+}

@@ -1,0 +1,311 @@
+package dev.earshot.log.slot;
+
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.message.Message;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProcessHost;
+import dev.earshot.specs.RoundProcess;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This member's process in one slot. Rounds are communication-closed: a message counts in its own round or not at all.
+ * The protocol is safe under all heard-of sets, so when a round closes matters only for progress.
+ *
+ * <p>A round closes when the protocol has heard enough, or when a message of a later round arrives. A process begins a
+ * new phase only if another is already there or if it {@linkplain #takeOver takes over}, so a follower never disturbs
+ * the leader. A message leaves only when the state that it was sent from is durable.
+ */
+public final class Slot {
+    /** What a slot does to the world. */
+    public interface Effects {
+        /**
+         * Sends a message to a process once the ticket is durable.
+         *
+         * @param mayWait whether the message only announces a decision, and may ride on a later one
+         */
+        void send(int to, Message message, long ticket, boolean mayWait);
+
+        /** Stores the state of the process, and returns the ticket of that entry. */
+        long store(ProcessHost<?> process);
+    }
+
+    /**
+     * Where a process stands.
+     *
+     * @param self its number among the n voters, of which 0 is the leader
+     */
+    public record Place(String log, long slot, int n, int self) {}
+
+    private record Sent(int to, Message.Said message) {}
+
+    private final SlotProtocol protocol;
+    private final Place place;
+    private final Effects effects;
+    private final @Nullable SlotObserver observer;
+    private final ProcessHost<?> process;
+    private final Mailbox.Incoming<Object> inbox;
+    private final Outbox.Outgoing<Object> outbox;
+
+    /** The messages of the current phase, for repeating them. */
+    private final List<Sent> sent = new ArrayList<>();
+
+    /** How many of those have been handed to the effects. */
+    private int released;
+
+    /** The phase that the process is in, or has finished. It does not begin the next by itself. */
+    private int phase;
+
+    /** Whether it has sent the messages of the current round. */
+    private boolean entered;
+
+    private boolean mustStore;
+    private long ticket;
+    private @Nullable Batch offer;
+    private @Nullable Batch decision;
+
+    /** A process that has not begun. */
+    public Slot(SlotProtocol protocol, Place place, Effects effects, @Nullable SlotObserver observer) {
+        this.protocol = protocol;
+        this.place = place;
+        this.effects = effects;
+        this.observer = observer;
+        process = protocol.protocol()
+                .host(
+                        place.n(),
+                        Pid.of(place.self()),
+                        ProcessHost.Coordinators.rotating(place.n()),
+                        ProcessHost.Coins.none());
+        inbox = new Mailbox.Incoming<>(place.n());
+        outbox = new Outbox.Outgoing<>(place.n());
+    }
+
+    /**
+     * Begins as the leader, and proposes a value in the first phase.
+     *
+     * @param beforeSync whether the proposal may leave at once, because a restart would skip this slot's first phase
+     */
+    public void propose(Batch value, Batch later, boolean beforeSync) {
+        init(value, later);
+        for (int to = 1; offer != null && to < place.n(); to++) {
+            effects.send(to, new Message.Offer(place.slot(), value), 0, false);
+        }
+        run(beforeSync);
+    }
+
+    /** Begins without proposing. A leader skips the first phase, since it may have proposed there before a crash. */
+    public void join(Batch input) {
+        init(input, input);
+        if (place.self() == 0) {
+            skipTo(protocol.rounds());
+        }
+        run(false);
+    }
+
+    private void init(Batch first, Batch later) {
+        Object input = protocol.input(first, later);
+        offer = protocol.needsOffers() ? first : null;
+        process.init(input);
+        if (observer != null) {
+            observer.started(place.log(), place.slot(), place.n(), place.self(), input);
+        }
+    }
+
+    /** Goes on after a crash, from the stored state at the start of a round. */
+    public void resume(int round, @Nullable Object[] state, Batch later) {
+        restore(process, state);
+        process.moveTo(round);
+        offer = protocol.needsOffers() ? later : null;
+        phase = Math.floorDiv(round - 1, protocol.rounds());
+        decision = (Batch) process.output().orElse(null);
+        if (observer != null) {
+            observer.resumed(place.log(), place.slot(), place.self(), round);
+        }
+        run(false);
+    }
+
+    /** Takes a message of the protocol, or of the process that drives the slot. */
+    public void receive(int from, Message.OfSlot message) {
+        if (message instanceof Message.Said said) {
+            if (decision == null && catchUp(said.round())) {
+                if (decision == null) {
+                    inbox.put(from, said.payload());
+                }
+                run(false);
+            }
+        } else if (message instanceof Message.Wake wake) {
+            woken(from, wake.round());
+        } else if (message instanceof Message.Ahead ahead && decision == null && catchUp(ahead.round())) {
+            run(false);
+        }
+    }
+
+    private void woken(int by, int round) {
+        if (decision != null) {
+            effects.send(by, new Message.Decided(place.slot(), decision), ticket, false);
+        } else if (round / protocol.rounds() < phase) {
+            effects.send(by, new Message.Ahead(place.slot(), lastRound()), ticket, false);
+        } else {
+            if (round / protocol.rounds() == phase) {
+                repeatTo(by);
+            }
+            if (catchUp(round)) {
+                run(false);
+            }
+        }
+    }
+
+    /** Moves to the round unless that is over, and says whether it is there. */
+    private boolean catchUp(int round) {
+        if (round < process.round()) {
+            return false;
+        }
+        if (round / protocol.rounds() > phase) {
+            phase = round / protocol.rounds();
+            sent.clear();
+            released = 0;
+        }
+        skipTo(round);
+        return true;
+    }
+
+    /** Moves to the next phase that this process coordinates, and calls the others there. */
+    public void takeOver() {
+        int next = phase + 1 + Math.floorMod(place.self() - phase - 1, place.n());
+        catchUp(next * protocol.rounds());
+        run(false);
+        wakeOthers(false);
+    }
+
+    /**
+     * Acts on a timeout of the process that drives the slot.
+     *
+     * @param givesUp whether to leave the phase if repeating its messages has not brought a majority
+     */
+    public void timedOut(boolean givesUp) {
+        boolean closes = isInOwnPhase() && inbox.mailbox().isMajority();
+        if (closes) {
+            close();
+            run(false);
+        }
+        if (isInOwnPhase() && (closes || !givesUp)) {
+            wakeOthers(true);
+        } else if (decision == null) {
+            takeOver();
+        }
+    }
+
+    private void wakeOthers(boolean repeats) {
+        for (int to = 0; to < place.n() && decision == null; to++) {
+            if (to == place.self() || inbox.has(to)) {
+                continue;
+            }
+            if (offer != null) {
+                effects.send(to, new Message.Offer(place.slot(), offer), ticket, false);
+            }
+            if (repeats) {
+                repeatTo(to);
+            }
+            effects.send(to, new Message.Wake(place.slot(), lastRound()), ticket, false);
+        }
+    }
+
+    private void repeatTo(int to) {
+        for (Sent each : sent) {
+            if (each.to() == to) {
+                effects.send(to, each.message(), ticket, false);
+            }
+        }
+    }
+
+    /** Executes the rounds before this one with what it has, and sends nothing in those that it has not entered. */
+    private void skipTo(int round) {
+        while (process.round() < round && decision == null) {
+            close();
+        }
+    }
+
+    /** Executes rounds until it has to wait, stores the state, and releases what was sent. */
+    private void run(boolean proposesBeforeSync) {
+        while (entered || process.round() / protocol.rounds() <= phase) {
+            if (!entered) {
+                enter();
+            }
+            if (decision != null || !process.enough(inbox.mailbox())) {
+                break;
+            }
+            close();
+        }
+        if (mustStore) {
+            mustStore = false;
+            ticket = effects.store(process);
+        }
+        for (; released < sent.size(); released++) {
+            Sent each = sent.get(released);
+            int round = each.message().round();
+            long after = proposesBeforeSync && protocol.isFirstProposal(round) ? 0 : ticket;
+            effects.send(each.to(), each.message(), after, protocol.onlyAnnounces(round));
+        }
+    }
+
+    private void enter() {
+        int round = process.round();
+        entered = true;
+        outbox.clear();
+        process.send(outbox);
+        if (outbox.isSilent()) {
+            return;
+        }
+        mustStore |= !protocol.onlyAnnounces(round);
+        for (int to = 0; to < place.n(); to++) {
+            Object payload = outbox.to(to);
+            if (payload != null && to == place.self()) {
+                inbox.put(to, payload);
+            } else if (payload != null) {
+                sent.add(new Sent(to, new Message.Said(place.slot(), round, payload)));
+            }
+        }
+    }
+
+    private void close() {
+        int round = process.round();
+        process.update(inbox.mailbox());
+        if (observer != null) {
+            observer.closed(place.log(), place.slot(), place.self(), round, inbox.heard(), protocol.state(process));
+        }
+        inbox.clear();
+        entered = false;
+        decision = (Batch) process.output().orElse(null);
+        mustStore |= decision != null && !protocol.mayForget();
+    }
+
+    private <P extends RoundProcess<?, ?>> void restore(ProcessHost<P> host, @Nullable Object[] state) {
+        protocol.fields(host).restore(host.process(), state);
+    }
+
+    private int lastRound() {
+        return Math.min(process.round(), (phase + 1) * protocol.rounds() - 1);
+    }
+
+    /** Whether it has decided, or may still do so in the present phase. */
+    public boolean isRunning() {
+        return entered || decision != null;
+    }
+
+    private boolean isInOwnPhase() {
+        return entered && phase % place.n() == place.self();
+    }
+
+    /** What the protocol has decided here. It may be acted on once the {@link #ticket} is durable. */
+    public @Nullable Batch decision() {
+        return decision;
+    }
+
+    /** The ticket of the last stored state. */
+    public long ticket() {
+        return ticket;
+    }
+}
