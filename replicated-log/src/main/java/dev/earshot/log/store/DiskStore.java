@@ -1,23 +1,113 @@
 package dev.earshot.log.store;
 
+import dev.earshot.log.data.Limits;
 import dev.earshot.runtime.identity.Identity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** A store in a folder. */
-public abstract class DiskStore implements Store {
+/**
+ * A store in a folder, with group commit: entries fill one block while the syncer writes the other. It has no clock,
+ * and no thread but the syncer's. docs/formats/log-store.md describes the files.
+ */
+public final class DiskStore implements Store {
     /** The default size of a segment, in bytes. */
     public static final long SEGMENT_BYTES = 64 << 20;
 
-    private DiskStore() {}
+    /** With this many bytes in the filling block, {@link #append} waits for the disk. */
+    static final int UNSYNCED = 14 << 20;
 
-    /** Opens or creates the store in a folder, with a sync thread of its own, which calls {@code onSynced}. */
-    public static DiskStore open(Path folder, String member, Identity identity, Runnable onSynced) {
-        throw new UnsupportedOperationException();
+    private static final Pattern DISPOSABLE = Pattern.compile(Segments.NAMES + "|" + Snapshots.NAMES + "|draft-\\d+");
+    private static final Pattern TOLERATED = Pattern.compile("meta|meta\\.next|lock|lost\\+found|\\..*");
+
+    private final Volume volume;
+    private final long disk;
+    private final Executor syncer;
+    private final Runnable onSynced;
+    private final Snapshots snapshots;
+    private final EntryFormat format = new EntryFormat();
+    private final Map<String, List<Entry>> recovered = new HashMap<>();
+    private Runnable onClosed = () -> {};
+    private long requested;
+    private volatile long synced;
+    private volatile @Nullable UncheckedIOException failure;
+
+    // held while the segments are written, and taken before the lock of this object
+    private final Object writing = new Object();
+    private final Segments segments;
+    private Block drained;
+    private boolean closed;
+
+    // guarded by this object
+    private Block filling = new Block();
+    private long appended;
+    private boolean wantsSync;
+    private boolean wantsCheckpoint;
+    private boolean isScheduled;
+
+    private DiskStore(Volume volume, Meta meta, Executor syncer, Runnable onSynced, long segmentBytes)
+            throws IOException {
+        this.volume = volume;
+        this.disk = meta.disk();
+        this.syncer = syncer;
+        this.onSynced = onSynced;
+        List<String> files = volume.list();
+        snapshots = new Snapshots(volume, files, meta);
+        segments = new Segments(volume, meta, snapshots, segmentBytes);
+        drained = segments.scan(files, (entries, slots) -> format.read(entries, snapshots, recovered, slots));
+        // the names that were read may not be durable yet, and nothing may be deleted on their word before they are
+        volume.sync();
+        for (String name : files) {
+            if (DISPOSABLE.matcher(name).matches() && !meta.segments().containsKey(name) && !snapshots.isLatest(name)) {
+                volume.delete(name);
+            }
+        }
+        try {
+            segments.write(drained);
+        } catch (IOException e) {
+            segments.close();
+            throw e;
+        }
     }
 
-    /** Opens or creates the store on a volume. */
+    /** Opens or creates the store in a folder, with a sync thread of its own. Otherwise like the other {@code open}. */
+    public static DiskStore open(Path folder, String member, Identity identity, Runnable onSynced) {
+        ExecutorService syncer = Executors.newSingleThreadExecutor(task -> {
+            Thread thread = new Thread(task, "earshot-log-sync-" + member);
+            thread.setDaemon(true);
+            return thread;
+        });
+        DiskStore store = open(
+                Volume.of(folder), member, identity, new SecureRandom()::nextLong, syncer, onSynced, SEGMENT_BYTES);
+        store.onClosed = syncer::shutdown;
+        return store;
+    }
+
+    /**
+     * Opens or creates the store on a volume, which it closes in the end. All that it recovers is durable.
+     *
+     * @param random asked only here, and only for a new store
+     * @param syncer gets one task at a time; no method waits for a task that has not begun
+     * @param onSynced called by those tasks when {@link #synced} may have grown, or throws
+     * @param segmentBytes from 16 KiB to 1 GiB
+     * @throws dev.earshot.runtime.core.RefusedException if the volume is in use, or holds anything but a store of this
+     *     member, protocol and format
+     * @throws UncheckedIOException if it is damaged, or the disk fails
+     */
     public static DiskStore open(
             Volume volume,
             String member,
@@ -26,6 +116,243 @@ public abstract class DiskStore implements Store {
             Executor syncer,
             Runnable onSynced,
             long segmentBytes) {
-        throw new UnsupportedOperationException();
+        if (segmentBytes < 16 << 10 || segmentBytes > 1 << 30) {
+            throw new IllegalArgumentException("a segment has from 16 KiB to 1 GiB, not " + segmentBytes + " bytes");
+        }
+        try {
+            return new DiskStore(volume, claim(volume, member, identity, random), syncer, onSynced, segmentBytes);
+        } catch (IOException | RuntimeException e) {
+            try {
+                volume.close();
+            } catch (IOException also) {
+                e.addSuppressed(also);
+            }
+            throw e instanceof RuntimeException unchecked ? unchecked : explain(volume, e);
+        }
+    }
+
+    private static Meta claim(Volume volume, String member, Identity identity, LongSupplier random) throws IOException {
+        List<String> files = volume.list();
+        if (!files.contains(Meta.FILE)) {
+            // before the lock, which would leave a file in somebody else's folder
+            refuseForeign(volume, files);
+        }
+        if (!volume.lock()) {
+            throw Meta.refusal(volume, "is in use by a member that is running; stop that one, or name another folder");
+        }
+        files = volume.list();
+        if (files.contains(Meta.FILE)) {
+            Meta meta = Meta.read(volume, member, identity);
+            refuseForeign(volume, files);
+            return meta;
+        }
+        if (files.stream().anyMatch(DISPOSABLE.asMatchPredicate())) {
+            throw new DamageException(volume, Meta.FILE + " is missing");
+        }
+        long disk = random.getAsLong();
+        Meta meta =
+                new Meta(disk == 0 ? 1 : disk, random.getAsLong(), member, identity, new TreeMap<>(), new TreeMap<>());
+        meta.write(volume, meta.segments(), meta.snapshots());
+        return meta;
+    }
+
+    private static void refuseForeign(Volume volume, List<String> files) {
+        for (String name : files) {
+            if (!DISPOSABLE.matcher(name).matches() && !TOLERATED.matcher(name).matches()) {
+                throw Meta.refusal(volume, "has the foreign file '" + name + "'; give the store a folder of its own");
+            }
+        }
+    }
+
+    static UncheckedIOException explain(Volume volume, Throwable e) {
+        if (e instanceof DamageException damage) {
+            return new UncheckedIOException(damage.getMessage(), damage);
+        }
+        // the message of such an exception can be a mere path
+        Object reason = e instanceof FileSystemException ? e : Objects.requireNonNullElse(e.getMessage(), e);
+        return new UncheckedIOException(
+                "the log store " + volume + " failed: " + reason + "; see that the folder is writable and its disk is"
+                        + " sound and not full, and start again; what was synced is kept",
+                e instanceof IOException cause ? cause : new IOException(e));
+    }
+
+    @Override
+    public long disk() {
+        return disk;
+    }
+
+    @Override
+    public boolean isDurable() {
+        return true;
+    }
+
+    @Override
+    public List<Entry> recover(String log) {
+        return Objects.requireNonNullElse(recovered.remove(log), List.of());
+    }
+
+    @Override
+    public long append(String log, Entry entry) {
+        if (log.length() > Limits.NAME) {
+            throw new IllegalArgumentException("the name of a log has at most " + Limits.NAME + " characters");
+        }
+        if (isFull()) {
+            attempt(this::flush);
+        }
+        check();
+        synchronized (this) {
+            format.write(log, entry, filling);
+            return ++appended;
+        }
+    }
+
+    private synchronized boolean isFull() {
+        return filling.length() >= UNSYNCED;
+    }
+
+    @Override
+    public void sync() {
+        if (requested < appended) {
+            requested = appended;
+            request(false);
+        }
+    }
+
+    private void request(boolean checkpoint) {
+        synchronized (this) {
+            wantsSync = true;
+            wantsCheckpoint |= checkpoint;
+            if (isScheduled || failure != null) {
+                return;
+            }
+            isScheduled = true;
+        }
+        syncer.execute(this::work);
+    }
+
+    private void work() {
+        do {
+            attempt(this::flush);
+            onSynced.run();
+            attempt(this::tidy);
+            if (failure != null) {
+                onSynced.run();
+            }
+        } while (staysScheduled());
+    }
+
+    private synchronized boolean staysScheduled() {
+        isScheduled = wantsSync && failure == null;
+        return isScheduled;
+    }
+
+    private void flush() throws IOException {
+        Block full;
+        long ticket;
+        synchronized (this) {
+            wantsSync = false;
+            full = filling;
+            filling = drained;
+            ticket = appended;
+        }
+        drained = full;
+        if (full.length() > 0) {
+            segments.write(full);
+            synced = ticket;
+        }
+    }
+
+    /** What no answer has to wait for. */
+    private void tidy() throws IOException {
+        boolean checkpoint;
+        boolean isIdle;
+        synchronized (this) {
+            checkpoint = wantsCheckpoint;
+            wantsCheckpoint = false;
+            isIdle = !wantsSync;
+        }
+        if (checkpoint) {
+            segments.checkpoint();
+        } else if (isIdle) {
+            segments.seal();
+        }
+    }
+
+    /** Nothing is written after a failure: a second sync could report success for pages that the first one dropped. */
+    private void attempt(Snapshots.Action action) {
+        synchronized (writing) {
+            try {
+                if (failure == null) {
+                    action.run();
+                }
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                failure = explain(volume, e);
+            }
+        }
+    }
+
+    private void check() {
+        UncheckedIOException failed = failure;
+        if (failed != null) {
+            throw failed;
+        }
+    }
+
+    @Override
+    public long synced() {
+        check();
+        return synced;
+    }
+
+    @Override
+    public @Nullable Snapshot snapshot(String log) {
+        try {
+            return snapshots.open(log);
+        } catch (IOException e) {
+            throw explain(volume, e);
+        }
+    }
+
+    @Override
+    public Draft draft(String log, long slot) {
+        return snapshots.draft(log, slot);
+    }
+
+    @Override
+    public void trim(String log, long slot) {
+        format.forget(log, slot);
+        if (segments.trim(log)) {
+            request(true);
+        }
+    }
+
+    @Override
+    public Collection<String> overdue() {
+        return segments.overdue();
+    }
+
+    /** Syncs what was appended, unless the store has failed, and notes where the log ends. It throws nothing. */
+    @Override
+    public void close() {
+        synchronized (writing) {
+            if (closed) {
+                return;
+            }
+            closed = true;
+            attempt(() -> {
+                flush();
+                segments.checkpoint();
+                segments.deleteSpares();
+            });
+            String message = "the log store " + volume + " is closed";
+            failure = new UncheckedIOException(message, new IOException(message));
+            snapshots.close();
+            onClosed.run();
+            try (volume) {
+                segments.close();
+            } catch (IOException e) {
+                // all that anybody relies on was synced before
+            }
+        }
     }
 }

@@ -54,6 +54,9 @@ final class FolderVolume implements Volume {
 
     @Override
     public List<String> list() throws IOException {
+        if (Files.notExists(folder)) {
+            return List.of();
+        }
         try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         }

@@ -16,7 +16,7 @@ public interface Volume extends Closeable {
     /** Creates the folder if it is missing, and takes it until {@link #close}; false if somebody else has it. */
     boolean lock() throws IOException;
 
-    /** The names of the files, sorted. */
+    /** The names of the files, sorted; none if the folder is missing. It needs no lock. */
     List<String> list() throws IOException;
 
     /** Creates an empty file under a name that is free. */

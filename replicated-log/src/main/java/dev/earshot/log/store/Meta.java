@@ -1,0 +1,116 @@
+package dev.earshot.log.store;
+
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.identity.Identity;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The file that says whose a store is, and which files it must have.
+ *
+ * @param secret a random number in the tags of blocks, so that no command can pass for a block
+ * @param segments by file name, the offset up to which each is known to be synced
+ * @param snapshots by the {@linkplain Snapshots key} of a log, the least slot that its snapshot must have
+ */
+record Meta(
+        long disk,
+        long secret,
+        String member,
+        Identity identity,
+        SortedMap<String, Long> segments,
+        SortedMap<String, Long> snapshots) {
+    static final String FILE = "meta";
+    static final String NEXT = "meta.next";
+    private static final long MAGIC = 0x45617273_684c6f67L;
+    private static final int FORMAT = 1;
+    private static final int ENVELOPE = Long.BYTES + 2 * Integer.BYTES;
+    private static final int LARGEST = 1 << 28;
+
+    /** Reads the file for this member and protocol, or refuses them. */
+    static Meta read(Volume volume, String member, Identity identity) throws IOException {
+        ByteBuffer bytes;
+        try (Volume.File file = volume.open(FILE)) {
+            bytes = ByteBuffer.allocate((int) Math.min(file.size(), LARGEST));
+            file.read(0, bytes);
+        }
+        int end = bytes.limit() - Integer.BYTES;
+        if (bytes.limit() < ENVELOPE || bytes.getInt(end) != Block.checksum(bytes, 0, end)) {
+            throw new DamageException(volume, FILE, 0, "fails its checksum");
+        }
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes.array(), 0, end));
+        long magic = in.readLong();
+        int format = in.readInt();
+        if (magic != MAGIC || format != FORMAT) {
+            throw refusal(
+                    volume,
+                    "has format " + format + ", and this Earshot reads format " + FORMAT
+                            + "; keep the folder, and use the release that wrote it or a later one");
+        }
+        String owner = in.readUTF();
+        if (!owner.equals(member)) {
+            throw refusal(
+                    volume,
+                    "is that of the member '" + owner + "', and this is '" + member
+                            + "'; give each member a folder of its own");
+        }
+        try {
+            identity.difference(Identity.read(in.readNBytes(in.readInt()))).ifPresent(difference -> {
+                throw refusal(volume, "was written with another protocol (keep the folder): " + difference);
+            });
+        } catch (MalformedException e) {
+            throw new DamageException(volume, FILE, 0, "is malformed: " + e.getMessage());
+        }
+        return new Meta(in.readLong(), in.readLong(), member, identity, readTable(in), readTable(in));
+    }
+
+    static RefusedException refusal(Volume volume, String why) {
+        return new RefusedException("the log store " + volume + " " + why);
+    }
+
+    /** Replaces the file, atomically and durably, by one with these tables. */
+    void write(Volume volume, SortedMap<String, Long> ends, SortedMap<String, Long> slots) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        DataOutputStream out = new DataOutputStream(bytes);
+        out.writeLong(MAGIC);
+        out.writeInt(FORMAT);
+        out.writeUTF(member);
+        out.writeInt(identity.bytes().length);
+        out.write(identity.bytes());
+        out.writeLong(disk);
+        out.writeLong(secret);
+        writeTable(ends, out);
+        writeTable(slots, out);
+        out.writeInt(Block.checksum(ByteBuffer.wrap(bytes.toByteArray()), 0, bytes.size()));
+        volume.delete(NEXT);
+        try (Volume.File file = volume.create(NEXT)) {
+            file.write(0, ByteBuffer.wrap(bytes.toByteArray()));
+            file.force();
+        }
+        volume.rename(NEXT, FILE);
+        volume.sync();
+    }
+
+    private static SortedMap<String, Long> readTable(DataInputStream in) throws IOException {
+        SortedMap<String, Long> table = new TreeMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            table.put(in.readUTF(), in.readLong());
+        }
+        return table;
+    }
+
+    private static void writeTable(SortedMap<String, Long> table, DataOutputStream out) throws IOException {
+        out.writeInt(table.size());
+        for (Map.Entry<String, Long> row : table.entrySet()) {
+            out.writeUTF(row.getKey());
+            out.writeLong(row.getValue());
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.earshot.log.store;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
+
+/** The latest snapshot of each log, in a file that is named by the key of the log and the slot. Thread-safe. */
+final class Snapshots {
+    static final String NAMES = "snapshot-[0-9a-z]{0,24}-[0-9a-f]{32}-[0-7][0-9a-f]{15}";
+    private static final long NONE = -1;
+
+    private final Volume volume;
+    private final Map<String, String> keys = new ConcurrentHashMap<>();
+    private final Map<String, Long> slots = new ConcurrentHashMap<>();
+    private final AtomicLong drafts = new AtomicLong();
+    private final ReadWriteLock closing = new ReentrantReadWriteLock();
+    private boolean closed;
+
+    /** Work on a volume. */
+    interface Action {
+        void run() throws IOException;
+    }
+
+    Snapshots(Volume volume, List<String> files, Meta meta) throws DamageException {
+        this.volume = volume;
+        for (String name : files) {
+            if (name.matches(NAMES)) {
+                int dash = name.lastIndexOf('-');
+                slots.merge(name.substring(0, dash), Long.parseLong(name.substring(dash + 1), 16), Math::max);
+            }
+        }
+        for (Map.Entry<String, Long> least : meta.snapshots().entrySet()) {
+            if (slots.getOrDefault(least.getKey(), NONE) < least.getValue()) {
+                throw new DamageException(volume, name(least.getKey(), least.getValue()) + " is missing");
+            }
+        }
+    }
+
+    /** A hint for people, and a hash: no file system has trouble with either, whatever the log is called. */
+    private static String key(String log) {
+        String hint = log.replaceAll("[^0-9a-zA-Z]", "").toLowerCase(Locale.ROOT);
+        ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * log.length());
+        chars.asCharBuffer().put(log);
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(chars.array());
+            return "snapshot-" + hint.substring(0, Math.min(24, hint.length())) + "-"
+                    + HexFormat.of().formatHex(hash, 0, 16);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    static String name(String key, long slot) {
+        return key + "-" + HexFormat.of().toHexDigits(slot);
+    }
+
+    /** The slot of the snapshot of a log, or -1. */
+    long slot(String log) {
+        return slots.getOrDefault(keys.computeIfAbsent(log, Snapshots::key), NONE);
+    }
+
+    SortedMap<String, Long> slots() {
+        return new TreeMap<>(slots);
+    }
+
+    boolean isLatest(String name) {
+        String key = name.substring(0, Math.max(0, name.lastIndexOf('-')));
+        return name.equals(name(key, slots.getOrDefault(key, NONE)));
+    }
+
+    synchronized Store.@Nullable Snapshot open(String log) throws IOException {
+        long slot = slot(log);
+        return slot == NONE ? null : SnapshotFile.open(volume, name(key(log), slot), slot);
+    }
+
+    Store.Draft draft(String log, long slot) {
+        String key = key(log);
+        return new SnapshotDraft(this, volume, "draft-" + drafts.incrementAndGet(), key, slot);
+    }
+
+    /** Takes note of a durable snapshot, and deletes the earlier one, or this one if there is a later one. */
+    void publish(String key, long slot) throws IOException {
+        long other;
+        synchronized (this) {
+            other = slots.getOrDefault(key, NONE);
+            slots.put(key, Math.max(slot, other));
+        }
+        if (other != NONE && other != slot) {
+            volume.delete(name(key, Math.min(slot, other)));
+        }
+    }
+
+    /** Runs the action of a draft, unless the folder may belong to another store by now. */
+    void whileOpen(Action action) throws IOException {
+        closing.readLock().lock();
+        try {
+            if (closed) {
+                throw new IOException("it is closed");
+            }
+            action.run();
+        } finally {
+            closing.readLock().unlock();
+        }
+    }
+
+    void close() {
+        closing.writeLock().lock();
+        closed = true;
+        closing.writeLock().unlock();
+    }
+}
