@@ -1,9 +1,13 @@
 package dev.earshot.log.protocol;
 
+import dev.earshot.specs.Consensus;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
 import java.util.List;
 import java.util.Optional;
 
@@ -127,5 +131,91 @@ public final class SlotPaxos<V> extends CoordinatedProcess<SlotPaxos.Input<V>, V
             }
             sure = false;
         }
+    }
+
+    static final class Claims<V> implements Specification<SlotPaxos<V>> {
+        @Override
+        public void specify(Spec<SlotPaxos<V>> spec) {
+            locking(spec);
+            validity(spec);
+            spec.property("agreement", Consensus.agreement());
+            spec.step("irrevocability", Consensus.irrevocability());
+            spec.property(
+                    "a majority has taken part in a decision",
+                    g -> g.none(p -> p.decided()) || 2 * g.count(q -> q.ts > 0) > g.n());
+            spec.reachable("one decides before another", Consensus.someDecided());
+            spec.termination("all decide in a good phase")
+                    .when(
+                            "the coordinator hears of a majority, unless the phase is the first",
+                            g -> g.phase() == 0 || g.forAll(p -> 2 * g.heardCount(g.at(p.coord())) > g.n()))
+                    .then(
+                            "the coordinator has a proposal",
+                            g -> g.forAll(p -> g.at(p.coord()).proposal.isPresent()))
+                    .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
+                    .then("all have accepted it", g -> g.forAll(p -> p.ts == g.phase() + 1))
+                    .when(PerRound.coordinatorHearsMajority(p -> p.coord()))
+                    .then("the coordinator is sure", g -> g.forAll(p -> g.at(p.coord()).sure && p.ts == g.phase() + 1))
+                    .when(PerRound.coordinatorHeardByAll(p -> p.coord()))
+                    .then("all have decided", Consensus.allDecided());
+        }
+
+        private void locking(Spec<SlotPaxos<V>> spec) {
+            spec.invariant(
+                    "a decision is locked: of a majority, whoever has as recent a timestamp accepted the same value",
+                    g -> g.forAll(p -> !p.decided()
+                            || 2
+                                            * g.count(q -> q.ts > 0
+                                                    && g.forAll(r -> r.ts < q.ts
+                                                            || r.accepted.equals(Optional.of(p.decision()))))
+                                    > g.n()));
+            spec.invariant(
+                    "after a decision only its value is proposed",
+                    g -> g.forAll(p -> !p.decided()
+                            || g.forAll(q ->
+                                    q.proposal.isEmpty() || q.proposal.get().equals(p.decision()))));
+            spec.invariant("what was proposed is over", g -> g.none(p -> p.proposal.isPresent()))
+                    .after(SlotPaxos.Propose.class, SlotPaxos.Accept.class, SlotPaxos.Commit.class);
+            spec.invariant(
+                    "what is accepted in one phase is the same",
+                    g -> g.forAll(p -> g.forAll(q -> p.ts != q.ts || p.accepted.equals(q.accepted))));
+            spec.invariant(
+                    "who has a timestamp has accepted", g -> g.forAll(p -> p.accepted.isPresent() == (p.ts > 0)));
+            spec.invariant("timestamps are of earlier phases", g -> g.forAll(p -> 0 <= p.ts && p.ts <= g.phase()))
+                    .after(SlotPaxos.Collect.class, SlotPaxos.Commit.class);
+            spec.invariant("timestamps are of phases so far", g -> g.forAll(p -> 0 <= p.ts && p.ts <= g.phase() + 1))
+                    .after(SlotPaxos.Propose.class, SlotPaxos.Accept.class);
+            spec.invariant(
+                            "who is sure has decided what it accepted in this phase",
+                            g -> g.forAll(p -> !p.sure
+                                    || (p.decided()
+                                            && p.ts == g.phase() + 1
+                                            && p.accepted.equals(Optional.of(p.decision())))))
+                    .after(SlotPaxos.Accept.class);
+            spec.invariant("nobody is sure in another round", g -> g.none(p -> p.sure))
+                    .after(SlotPaxos.Collect.class, SlotPaxos.Propose.class, SlotPaxos.Commit.class);
+        }
+
+        private void validity(Spec<SlotPaxos<V>> spec) {
+            spec.invariant(
+                    "inputs stay until they are forgotten",
+                    (init, now) -> now.forAll(p -> p.later.isPresent()
+                            && p.later.equals(init.at(p).later)
+                            && (now.round() == 0
+                                    ? p.first.isPresent() && p.first.equals(init.at(p).first)
+                                    : p.first.isEmpty())));
+            spec.invariant(
+                    "what is accepted is an input",
+                    (init, now) -> now.forAll(p -> p.accepted.isEmpty() || init.exists(q -> q.has(p.accepted))));
+            spec.invariant(
+                    "proposals are inputs",
+                    (init, now) -> now.forAll(p -> p.proposal.isEmpty() || init.exists(q -> q.has(p.proposal))));
+            spec.invariant(
+                    "validity",
+                    (init, now) -> now.forAll(p -> !p.decided() || init.exists(q -> q.has(Optional.of(p.decision())))));
+        }
+    }
+
+    private boolean has(Optional<V> input) {
+        return first.equals(input) || later.equals(input);
     }
 }

@@ -124,6 +124,9 @@ public final class Session {
             evicted();
             return;
         }
+        if (answers.answers().length != oldest.requests.length) {
+            return;
+        }
         sent.removeFirst();
         sentBytes -= oldest.chunk.weight();
         for (int i = 0; i < oldest.requests.length; i++) {
