@@ -5,7 +5,8 @@ import dev.earshot.specs.api.Internal;
 import io.netty.channel.EventLoop;
 import java.util.function.Function;
 
-/** What Earshot's own tools need beyond the API.
+/**
+ * What Earshot's own tools need beyond the API.
  *
  * @hidden
  */
@@ -13,11 +14,14 @@ import java.util.function.Function;
 public final class Internals {
     private Internals() {}
 
+    /** Has each member that the builder starts tell the observer for its name what its processes do. */
     public static LogHost.Builder observe(LogHost.Builder builder, Function<String, SlotObserver> observerOfMember) {
-        throw new UnsupportedOperationException();
+        builder.observers = observerOfMember;
+        return builder;
     }
 
+    /** The thread of a host. It takes NIO channels, unless the host is of a local group. */
     public static EventLoop loop(LogHost host) {
-        throw new UnsupportedOperationException();
+        return host.shell.loop().events();
     }
 }

@@ -2,6 +2,7 @@ package dev.earshot.log;
 
 import dev.earshot.log.data.Limits;
 import dev.earshot.log.session.Failure;
+import org.jspecify.annotations.Nullable;
 
 /** Why a command, read or change has no answer. {@link #mayHaveBeenApplied} says whether to send it again is safe. */
 public final class LogException extends RuntimeException {
@@ -39,6 +40,12 @@ public final class LogException extends RuntimeException {
             case STOPPED -> Reason.STOPPED;
         };
         return new LogException(reason, mayHaveBeenApplied, message);
+    }
+
+    static LogException stopped(String why, @Nullable Throwable cause) {
+        LogException stopped = new LogException(Reason.STOPPED, false, why);
+        stopped.initCause(cause);
+        return stopped;
     }
 
     static LogException tooLarge(int bytes) {

@@ -52,6 +52,11 @@ public final class Meters implements AutoCloseable {
         return new Meters(registry, server::close);
     }
 
+    /** Further meters in the same registry, with these tags only. They are closed on their own. */
+    public Meters beside(String... tags) {
+        return in(registry, tags);
+    }
+
     /** Adds a number that only grows. */
     public void counter(String name, String description, LongSupplier value, String... tags) {
         meters.put(

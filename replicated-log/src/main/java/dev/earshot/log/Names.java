@@ -1,0 +1,37 @@
+package dev.earshot.log;
+
+import dev.earshot.log.data.Limits;
+import dev.earshot.runtime.tls.Tls;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Checks the names that users give. They stand in certificates, paths, metrics and messages. */
+final class Names {
+    private static final Pattern MEMBER = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?");
+    private static final Pattern LOG = Pattern.compile("[A-Za-z0-9_.:/-]{1," + Limits.NAME + "}");
+
+    private Names() {}
+
+    static String member(String name) {
+        if (!MEMBER.matcher(Objects.requireNonNull(name, "the name of a member is null"))
+                        .matches()
+                || name.equals(Tls.CLIENT)) {
+            throw new IllegalArgumentException(quoted(name) + " cannot name a member; take up to 63 lower-case letters"
+                    + " and digits, with hyphens or dots between them, and not '" + Tls.CLIENT + "'");
+        }
+        return name;
+    }
+
+    static String log(String name) {
+        if (!LOG.matcher(Objects.requireNonNull(name, "the name of a log is null"))
+                .matches()) {
+            throw new IllegalArgumentException(quoted(name) + " cannot name a log; take 1 to " + Limits.NAME
+                    + " ASCII letters, digits and the signs _ . : / -");
+        }
+        return name;
+    }
+
+    private static String quoted(String name) {
+        return "'" + (name.length() > 70 ? name.substring(0, 70) + "…" : name).replaceAll("\\p{Cntrl}", "?") + "'";
+    }
+}

@@ -1,0 +1,181 @@
+package dev.earshot.log;
+
+import dev.earshot.log.data.Change;
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.replica.Reading;
+import dev.earshot.log.replica.Replica;
+import dev.earshot.log.session.Failure;
+import dev.earshot.log.session.Request;
+import dev.earshot.log.shell.Budget;
+import dev.earshot.log.shell.Job;
+import dev.earshot.log.shell.Shell;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A request of a user: at once the future that they hold, the node in the inbox, and the callback of the replica. */
+abstract class Pending<T extends @Nullable Object> extends Job<T> {
+    final ReplicatedLog<?> log;
+
+    private Pending(ReplicatedLog<?> log) {
+        this.log = log;
+    }
+
+    /** What it takes of the budget. */
+    int bytes() {
+        return Budget.OVERHEAD;
+    }
+
+    abstract void begin(Replica replica);
+
+    /** Admits it or fails it, on any thread. */
+    final CompletableFuture<T> send() {
+        Shell shell = log.shell;
+        boolean isNext = shell.loop().isNext();
+        String refusal = log.refusal();
+        if (refusal != null) {
+            completeExceptionally(new LogException(LogException.Reason.STOPPED, false, refusal));
+        } else if (!shell.budget().take(bytes(), isNext)) {
+            completeExceptionally(new LogException(
+                    LogException.Reason.OVERLOADED,
+                    false,
+                    "too many requests wait at " + shell.name() + ": the limit is "
+                            + shell.budget().limit()
+                            + " bytes; try again when some have completed, or raise pendingBytes"));
+        } else if (isNext && this instanceof Append) {
+            // only a command: a read may complete at once, and a chain of them would overflow the stack
+            run();
+        } else {
+            shell.loop().post(this);
+        }
+        return this;
+    }
+
+    @Override
+    protected final void run() {
+        Shell shell = log.shell;
+        if (shell.isStopped() || log.open.replica().stopped() != null) {
+            fail(new LogException(LogException.Reason.STOPPED, false, log.whyStopped()));
+            return;
+        }
+        try {
+            begin(log.open.replica());
+            shell.wake();
+        } catch (Throwable e) {
+            shell.fail(e);
+            completeExceptionally(new LogException(LogException.Reason.STOPPED, true, log.whyStopped()));
+        }
+    }
+
+    final void succeed(T value) {
+        log.shell.budget().release(bytes());
+        complete(value);
+    }
+
+    final void fail(Throwable failure) {
+        log.shell.budget().release(bytes());
+        completeExceptionally(failure);
+    }
+
+    /** A request that goes into the log. */
+    private abstract static class Submitted<T extends @Nullable Object> extends Pending<T> implements Request {
+        private final byte[] command;
+
+        Submitted(ReplicatedLog<?> log, byte[] command) {
+            super(log);
+            this.command = command;
+        }
+
+        @Override
+        int bytes() {
+            return Budget.OVERHEAD + command.length;
+        }
+
+        @Override
+        void begin(Replica replica) {
+            replica.submit(this);
+        }
+
+        @Override
+        public byte[] command() {
+            return command;
+        }
+
+        @Override
+        public void failed(Failure failure, String message) {
+            fail(LogException.of(failure, true, message));
+        }
+    }
+
+    static final class Append extends Submitted<Result<byte[]>> {
+        Append(ReplicatedLog<?> log, byte[] command) {
+            super(log, command);
+        }
+
+        @Override
+        public void answered(long index, byte[] answer) {
+            succeed(new Result<>(answer, index));
+        }
+    }
+
+    static final class Reconfiguration extends Submitted<@Nullable Void> {
+        Reconfiguration(ReplicatedLog<?> log, Change change) {
+            super(log, change.bytes());
+        }
+
+        @Override
+        public Chunk.Kind kind() {
+            return Chunk.Kind.CHANGE;
+        }
+
+        @Override
+        public void answered(long index, byte[] refusal) {
+            if (refusal.length == 0) {
+                succeed(null);
+            } else {
+                fail(new LogException(LogException.Reason.REFUSED, false, new String(refusal, StandardCharsets.UTF_8)));
+            }
+        }
+    }
+
+    static final class Query<S extends StateMachine, T extends @Nullable Object> extends Pending<Result<T>>
+            implements Reading {
+        private final Read guarantee;
+        private final S machine;
+        private final Function<? super S, T> query;
+
+        Query(ReplicatedLog<S> log, Read guarantee, S machine, Function<? super S, T> query) {
+            super(log);
+            this.guarantee = guarantee;
+            this.machine = machine;
+            this.query = query;
+        }
+
+        @Override
+        void begin(Replica replica) {
+            if (guarantee == Read.STALE) {
+                ready(replica.applied());
+            } else {
+                replica.read(guarantee == Read.LEASE, this);
+            }
+        }
+
+        @Override
+        public void ready(long index) {
+            T value;
+            try {
+                value = query.apply(machine);
+            } catch (Throwable e) {
+                fail(e);
+                return;
+            }
+            succeed(new Result<>(value, index));
+        }
+
+        @Override
+        public void failed(Failure failure, String message) {
+            fail(LogException.of(failure, false, message));
+        }
+    }
+}
