@@ -1,0 +1,202 @@
+package dev.earshot.log;
+
+import static dev.earshot.log.Journal.bytes;
+import static dev.earshot.log.Logs.append;
+import static dev.earshot.log.Logs.await;
+import static dev.earshot.log.Logs.awaitSeat;
+import static dev.earshot.log.Logs.failure;
+import static dev.earshot.log.Logs.quick;
+import static dev.earshot.log.Logs.steady;
+import static dev.earshot.log.Logs.text;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.log.LogException.Reason;
+import dev.earshot.protocols.consensus.LastVoting;
+import dev.earshot.protocols.consensus.OneThirdRule;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members that crash, return, differ, come and go. */
+@Timeout(60)
+class MembersTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void a_silent_leader_is_replaced_and_a_command_that_waited_is_applied_once() {
+        try (LocalGroup group = quick().local(3)) {
+            replaceTheLeader(group);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void last_voting_decides_the_slots() {
+        try (LocalGroup group =
+                quick().protocol(LastVoting::new).directory(folder).local(3)) {
+            replaceTheLeader(group);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void the_one_third_rule_decides_the_slots() {
+        try (LocalGroup group = quick().protocol(OneThirdRule::new).local(4)) {
+            replaceTheLeader(group);
+        }
+    }
+
+    private static void replaceTheLeader(LocalGroup group) {
+        List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+        append(logs.get(0), "a");
+        CompletableFuture<?> waiting = logs.get(2).append(bytes("b"));
+        group.stop(0);
+        waiting.join();
+        append(logs.get(1), "c");
+
+        assertThat(text(logs.get(2))).isEqualTo("abc");
+        await(
+                logs.get(1),
+                status -> status.leader().filter(name -> !name.equals("p0")).isPresent());
+        assertThat(text(group.restart(0).open("a", new Journal()))).isEqualTo("abc");
+    }
+
+    @Test
+    void a_leader_that_is_closed_hands_over_without_a_timeout() {
+        try (LocalGroup group = steady().local(3)) {
+            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            logs.forEach(log -> append(log, "x"));
+
+            group.host(0).close();
+
+            assertThat(logs.get(0).status().leaderChanges()).isEqualTo(1);
+            append(logs.get(1), "y");
+            assertThat(text(logs.get(2))).isEqualTo("xxxy");
+        }
+    }
+
+    @Test
+    void a_learner_is_added_and_promoted_and_the_leader_is_removed() {
+        try (LocalGroup group = quick().local(3)) {
+            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            append(logs.get(0), "a");
+            LogHost host = group.add();
+            ReplicatedLog<Journal> added = host.open("a", new Journal());
+
+            logs.get(1).addLearner("p3", host.address()).join();
+            assertThat(text(added)).isEqualTo("a");
+            assertThat(failure(added.handOver("p3"))).hasMessage("p3 does not vote, so it cannot lead");
+            added.addVoter("p3", "").join();
+            awaitSeat(added);
+            added.remove("p0").join();
+            group.stop(0);
+            group.stop(1);
+            append(added, "b");
+
+            assertThat(text(logs.get(2))).isEqualTo("ab");
+            assertThat(added.status().members())
+                    .extracting(LogStatus.Member::name)
+                    .containsExactly("p1", "p2", "p3");
+            assertThat(failure(added.remove("p0")).reason()).isEqualTo(Reason.REFUSED);
+        }
+    }
+
+    @Test
+    void a_member_with_a_new_disk_catches_up_and_votes_again() {
+        try (LocalGroup group = quick().local(3)) {
+            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            append(logs.get(1), "a");
+
+            ReplicatedLog<Journal> replaced = group.restart(2).open("a", new Journal());
+            awaitSeat(replaced);
+            // it is answered once all earlier changes are in effect
+            replaced.handOver("p2").join();
+            group.stop(0);
+            append(replaced, "b");
+
+            assertThat(text(logs.get(1))).isEqualTo("ab");
+        }
+    }
+
+    @Test
+    void a_member_whose_state_differs_stops_and_says_so() {
+        List<String> notices = new CopyOnWriteArrayList<>();
+        try (LocalGroup group = quick().notices(notices::add).local(3)) {
+            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            logs.get(2)
+                    .read(Read.STALE, machine -> machine.text.append("planted"))
+                    .join();
+            append(logs.get(0), "a");
+
+            assertThat(failure(logs.get(2).stopped())).hasMessageContaining("the state of p2 differs from that of");
+            assertThat(notices).anyMatch(line -> line.startsWith("p2") && line.contains("the state of p2 differs"));
+            append(logs.get(1), "b");
+            assertThat(text(logs.get(0))).isEqualTo("ab");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void the_log_goes_on_while_a_snapshot_is_written_and_restarts_from_it() {
+        CountDownLatch writing = new CountDownLatch(1);
+        CountDownLatch released = new CountDownLatch(1);
+        LogHost.Builder builder = quick().directory(folder).snapshotBytes(1);
+        try (LocalGroup group = builder.local(1)) {
+            ReplicatedLog<Journal> log = group.host(0).open("a", new Journal() {
+                @Override
+                public Snapshot snapshot() {
+                    Snapshot captured = super.snapshot();
+                    return out -> {
+                        writing.countDown();
+                        await(released);
+                        captured.writeTo(out);
+                    };
+                }
+            });
+            append(log, "a");
+            await(writing);
+            append(log, "b");
+            assertThat(log.status().snapshotSlot()).isZero();
+            released.countDown();
+        }
+
+        try (LocalGroup group = builder.local(1)) {
+            ReplicatedLog<Journal> log = group.open("a", Journal::new).get(0);
+
+            assertThat(text(log)).isEqualTo("ab");
+            assertThat(log.read(Read.STALE, it -> it.restores).join().value()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void a_throwable_that_nothing_expects_stops_the_host_which_says_why() {
+        List<String> notices = new CopyOnWriteArrayList<>();
+        try (LocalGroup group = quick().notices(notices::add).local(3)) {
+            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            append(logs.get(0), "a");
+
+            group.host(2)
+                    .shell
+                    .background(
+                            () -> {
+                                throw new UncheckedIOException("the disk is full", new IOException());
+                            },
+                            () -> {});
+
+            assertThat(failure(group.host(2).stopped())).hasMessage("p2 has stopped: the disk is full");
+            assertThat(failure(logs.get(2).stopped())).hasMessage("p2 has stopped: the disk is full");
+            assertThat(failure(logs.get(2).append(bytes("b")))).hasMessage("p2 has stopped: the disk is full");
+            assertThat(notices).contains("p2 has stopped: the disk is full");
+            assertThat(append(logs.get(1), "c")).isEqualTo(2);
+        }
+    }
+}
