@@ -1,4 +1,5 @@
 module voting {
+    requires dev.earshot.log;
     requires dev.earshot.protocols;
     requires dev.earshot.runtime;
     requires dev.earshot.verifier;

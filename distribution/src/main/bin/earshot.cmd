@@ -14,6 +14,7 @@ rem Akka 2.8 uses sun.misc.Unsafe: from JDK 23 on by leave only, while older one
 set "options=-XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow"
 rem A member without memory must end, so that it can be started again.
 if "%~1"=="node" set "options=%options% -XX:+ExitOnOutOfMemoryError"
+if "%~1"=="log" set "options=%options% -XX:+ExitOnOutOfMemoryError"
 rem With little inlining, the optimising compiler is done with a simulation in a third of the time.
 if "%~1"=="simulate" set "options=%options% -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6"
 

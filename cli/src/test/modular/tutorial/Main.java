@@ -3,6 +3,8 @@ package tutorial;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.Behaviors;
 import com.typesafe.config.ConfigFactory;
+import dev.earshot.log.LogHost;
+import dev.earshot.log.StateMachine;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.akka.Group;
 import dev.earshot.runtime.akka.cluster.ClusterCarrier;
@@ -15,6 +17,7 @@ import dev.earshot.verifier.junit.Verification;
 import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Reports;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,7 +32,10 @@ public final class Main {
             System.out.println("group decided "
                     + group.propose(List.of(2, 2, 2)).toCompletableFuture().join().value());
         }
-        deploy(GroupConfig.read(Path.of(arguments[0])));
+        GroupConfig config = GroupConfig.read(Path.of(arguments[0]));
+        config.makeTestCertificates();
+        replicate(config);
+        deploy(config);
 
         Verification verification = Earshot.verify(TwoThirdsVote.class).assertProved();
         String json = Reports.of(List.of(verification.report())).render(Format.JSON);
@@ -39,8 +45,27 @@ public final class Main {
         System.out.println("tests for JUnit on the class path: " + hasTests);
     }
 
+    private static void replicate(GroupConfig group) {
+        StateMachine echo = new StateMachine() {
+            @Override
+            public byte[] apply(byte[] command) {
+                return command;
+            }
+
+            @Override
+            public Snapshot snapshot() {
+                return out -> {};
+            }
+
+            @Override
+            public void restore(InputStream in) {}
+        };
+        try (LogHost host = LogHost.builder().join(group, "p0")) {
+            System.out.println("log answered at index " + host.open("echo", echo).append(new byte[1]).join().index());
+        }
+    }
+
     private static void deploy(GroupConfig group) throws Exception {
-        group.makeTestCertificates();
         ClusterCarrier carrier = new ClusterCarrier(group, "p0", group.tls("p0", false, System.err::println));
         ActorSystem<Void> system = carrier.system(Behaviors.<Void>empty(), ConfigFactory.load());
         try (Member<Integer, Integer> member = Member.of(LastVoting<Integer>::new)

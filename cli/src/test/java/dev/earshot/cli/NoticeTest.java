@@ -40,7 +40,7 @@ class NoticeTest {
     }
 
     private static boolean covers(String pattern, String jar) {
-        return jar.matches(pattern.replace("*", ".*") + "-[0-9.]+\\.jar");
+        return jar.matches(pattern.replace("*", ".*") + "-[0-9.]+(Final)?\\.jar");
     }
 
     @Test

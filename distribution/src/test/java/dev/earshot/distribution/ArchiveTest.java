@@ -104,7 +104,8 @@ class ArchiveTest {
         assertThat(Stream.of("LICENSE", "NOTICE", "z3.txt").map(prefix.resolve("lib/earshot/licenses")::resolve))
                 .allMatch(Files::isRegularFile);
         assertThat(prefix.resolve("share/doc/earshot/docs/tutorial.md")).isNotEmptyFile();
-        for (String module : List.of("specs", "rounds-runtime", "verifier", "protocols", "cli", "maven-plugin")) {
+        for (String module :
+                List.of("specs", "rounds-runtime", "verifier", "protocols", "replicated-log", "cli", "maven-plugin")) {
             for (String kind : List.of(".pom", ".jar", ".jar.sha1", "-sources.jar", "-javadoc.jar")) {
                 assertThat(prefix.resolve("lib/earshot/repository/dev/earshot/earshot-%1$s/%2$s/earshot-%1$s-%2$s%3$s"
                                 .formatted(module, VERSION, kind)))

@@ -2,6 +2,11 @@ package dev.earshot.cli.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.log.LocalGroup;
+import dev.earshot.log.LogHost;
+import dev.earshot.log.Read;
+import dev.earshot.log.ReplicatedLog;
+import dev.earshot.log.StateMachine;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.protocols.consensus.OneThirdRule;
@@ -49,7 +54,10 @@ import dev.earshot.verifier.junit.Earshot;
 import dev.earshot.verifier.junit.Expectation;
 import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Reports;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -260,6 +268,48 @@ class ExamplesTest {
                         .join();
                 System.out.println(decisions.value());
             }
+        }
+    }
+
+    private static final class Counter implements StateMachine {
+        long sum;
+
+        @Override
+        public byte[] apply(byte[] command) {
+            sum += command[0];
+            return command;
+        }
+
+        @Override
+        public Snapshot snapshot() {
+            long captured = sum;
+            return out -> new DataOutputStream(out).writeLong(captured);
+        }
+
+        @Override
+        public void restore(InputStream in) throws IOException {
+            sum = new DataInputStream(in).readLong();
+        }
+    }
+
+    @Test
+    @Tag("heavy")
+    void a_log_runs_in_one_jvm_and_as_a_member() throws IOException {
+        try (LocalGroup group = LocalGroup.of(3)) {
+            List<ReplicatedLog<Counter>> logs = group.open("counter", Counter::new);
+            logs.get(1).append(new byte[] {5}).join();
+            long sum = logs.get(2)
+                    .read(Read.LINEARIZABLE, counter -> counter.sum)
+                    .join()
+                    .value();
+            System.out.println(sum);
+        }
+        Path file = Loopback.write(folder, 1, "");
+        LogHost host = LogHost.builder().join(GroupConfig.read(file), "p0");
+        ReplicatedLog<Counter> log = host.open("counter", new Counter());
+
+        try (host) {
+            assertThat(log.append(new byte[] {5}).join().index()).isEqualTo(1);
         }
     }
 

@@ -30,6 +30,7 @@ class ModulesTest {
             "rounds-runtime", "dev.earshot.runtime",
             "verifier", "dev.earshot.verifier",
             "protocols", "dev.earshot.protocols",
+            "replicated-log", "dev.earshot.log",
             "cli", "dev.earshot.cli");
     private static final Pattern EXPORTS = Pattern.compile("exports ([\\w.]+)(?: to([^;]+))?;");
     private static final Pattern IMPORT = Pattern.compile("\\nimport (?:static )?(dev\\.earshot[a-z.]+)\\.[A-Z]");
@@ -105,6 +106,7 @@ class ModulesTest {
                 .containsSubsequence(
                         "module dev.earshot.specs",
                         "group decided 2",
+                        "log answered at index 1",
                         "member decided 7",
                         "proved, with a report: true",
                         "tests for JUnit on the class path: true");

@@ -19,7 +19,7 @@ record Source(String module, String name, String text) {
     static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
     /** The modules that have an API. */
-    static final List<String> LIBRARIES = List.of("specs", "rounds-runtime", "verifier", "protocols");
+    static final List<String> LIBRARIES = List.of("specs", "rounds-runtime", "verifier", "protocols", "replicated-log");
 
     /** All files of the libraries and the command line. */
     static final List<Source> ALL = Stream.concat(LIBRARIES.stream(), Stream.of("cli"))

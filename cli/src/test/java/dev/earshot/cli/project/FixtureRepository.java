@@ -37,7 +37,8 @@ public final class FixtureRepository {
     public static Path in(Path folder) {
         try {
             put(folder, "earshot", ".pom");
-            for (String module : List.of("specs", "rounds-runtime", "verifier", "protocols", "cli", "maven-plugin")) {
+            for (String module : List.of(
+                    "specs", "rounds-runtime", "verifier", "protocols", "replicated-log", "cli", "maven-plugin")) {
                 for (String suffix : List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar")) {
                     put(folder, "earshot-" + module, suffix);
                 }

@@ -1,0 +1,15 @@
+/** A replicated log in which each slot is an instance of a proved protocol. Start at {@link dev.earshot.log}. */
+// Netty and Micrometer are automatic modules; the command line is built later; users need not have JSpecify
+@SuppressWarnings({"requires-automatic", "module", "exports"})
+open module dev.earshot.log {
+    requires transitive dev.earshot.runtime;
+    requires io.netty.buffer;
+    requires io.netty.codec;
+    requires io.netty.common;
+    requires io.netty.handler;
+    requires io.netty.transport;
+    requires org.slf4j;
+    requires static org.jspecify;
+
+    exports dev.earshot.log;
+}
