@@ -63,7 +63,7 @@ record Meta(
         }
         try {
             identity.difference(Identity.read(in.readNBytes(in.readInt()))).ifPresent(difference -> {
-                throw refusal(volume, "was written with another protocol (keep the folder): " + difference);
+                throw refusal(volume, "was written for another group or protocol (keep the folder): " + difference);
             });
         } catch (MalformedException e) {
             throw new DamageException(volume, FILE, 0, "is malformed: " + e.getMessage());

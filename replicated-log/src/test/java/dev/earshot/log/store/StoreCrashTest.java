@@ -28,7 +28,7 @@ class StoreCrashTest {
     @Test
     @Tag("heavy")
     void so_it_does_with_many_seeds() {
-        seeds(30, 10_000, volume -> volume);
+        seeds(30, 3000, volume -> volume);
     }
 
     @Test

@@ -1,0 +1,50 @@
+package dev.earshot.log.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.log.data.Batch;
+import dev.earshot.runtime.identity.Identity;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Test;
+
+/** The files of a killed member in format 1, and the identity that it had. They are never written again. */
+class FrozenStoreTest {
+    @Test
+    void a_store_of_format_1_opens_whole() throws IOException {
+        SimulatedVolume volume = new SimulatedVolume(1);
+        Identity identity = unpack(volume);
+        Batch value = Samples.batch(3, 5000);
+
+        try (DiskStore store = DiskStore.open(volume, "p0", identity, () -> 1, Runnable::run, () -> {}, 1 << 20);
+                Store.Snapshot snapshot = Samples.latest(store, "Orders/\u20ac")) {
+            assertThat(store.disk()).isEqualTo(42);
+            assertThat(store.recover("idle")).containsExactly(Samples.FOUNDED);
+            assertThat(Samples.texts(store.recover("Orders/\u20ac")))
+                    .isEqualTo(Samples.texts(List.of(
+                            Samples.voted(3, value, Batch.takeover("p1")),
+                            new Entry.Chosen(3, value),
+                            Samples.chosen(4, 9))));
+            assertThat(snapshot.slot()).isEqualTo(2);
+            assertThat(snapshot.content().readAllBytes()).isEqualTo(new byte[70_000]);
+        }
+    }
+
+    private static Identity unpack(Volume volume) throws IOException {
+        volume.lock();
+        try (volume;
+                ZipInputStream zip = new ZipInputStream(
+                        Objects.requireNonNull(FrozenStoreTest.class.getResourceAsStream("format-1.zip")))) {
+            assertThat(zip.getNextEntry()).hasToString("identity");
+            Identity identity = Identity.read(zip.readAllBytes());
+            for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {
+                volume.create(file.getName()).write(0, ByteBuffer.wrap(zip.readAllBytes()));
+            }
+            return identity;
+        }
+    }
+}
