@@ -1,6 +1,7 @@
 package dev.earshot.log.net;
 
 import dev.earshot.log.data.Limits;
+import dev.earshot.runtime.wire.Endpoint;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,6 +22,19 @@ public record Address(String host, int port) {
                     + " from 1 to 65535, such as 127.0.0.1:7400 or [::1]:7400");
         }
         return new Address(parts.group(1) != null ? parts.group(1) : parts.group(2), port);
+    }
+
+    /** Whether the host is literally a loopback address. */
+    public boolean isLoopback() {
+        return new Endpoint(host, host, port, 0, 0).isLoopback();
+    }
+
+    /** This address, which another end has named, if it is loopback or any is allowed. */
+    Address allowed(boolean any) {
+        if (!any && !isLoopback()) {
+            throw new IllegalArgumentException(this + " is not loopback, and there is no TLS");
+        }
+        return this;
     }
 
     @Override

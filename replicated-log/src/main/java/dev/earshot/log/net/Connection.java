@@ -20,7 +20,6 @@ import java.net.InetSocketAddress;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
@@ -32,6 +31,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /** One TCP connection: TLS, the hellos, envelopes, and pings that find it half-open. Used on its event loop only. */
+@SuppressWarnings("FutureReturnValueIgnored")
 final class Connection extends ByteToMessageDecoder {
     /** A connection with more unsent bytes than this has no room. */
     static final int BACKLOG = 32 << 20;
@@ -84,6 +84,7 @@ final class Connection extends ByteToMessageDecoder {
     private int silentTicks;
     private boolean wrote;
     private boolean received;
+    private boolean willFlush;
 
     private Connection(SocketChannel channel, Local self, Hello own, Greeter greeter, boolean dials, String other) {
         this.channel = channel;
@@ -189,12 +190,22 @@ final class Connection extends ByteToMessageDecoder {
     }
 
     void flush() {
+        willFlush = false;
         channel.flush();
     }
 
     void send(ByteBuf envelope) {
         write(envelope);
         flush();
+    }
+
+    /** Sends it together with all that the present task of the loop adds. */
+    void sendSoon(ByteBuf envelope) {
+        write(envelope);
+        if (!willFlush) {
+            willFlush = true;
+            channel.eventLoop().execute(this::flush);
+        }
     }
 
     void close(String why) {
@@ -249,7 +260,7 @@ final class Connection extends ByteToMessageDecoder {
 
     private void take(byte kind, ByteBuffer in) {
         if (kind == Wire.REFUSAL) {
-            report("the other end refuses it: " + new String(Wire.bytes(in, Hello.LARGEST), StandardCharsets.UTF_8));
+            report("the other end refuses it: " + Wire.line(in));
         } else if (receiver != null) {
             received |= kind != Wire.PING;
             receiver.receive(kind, in);

@@ -2,6 +2,7 @@ package dev.earshot.log.net;
 
 import dev.earshot.log.data.Limits;
 import dev.earshot.log.message.Frame;
+import dev.earshot.log.replica.Replica;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
@@ -35,8 +36,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Apart from the constructor, all is called on the event loop, and nothing calls the listener before it returns.
  */
+@SuppressWarnings("FutureReturnValueIgnored")
 public final class Network {
     private static final int MOST_ACCEPTED = 4096;
+    private static final int KEPT_FOR_MEMBERS = 512;
     private static final int FIRST_BACKOFFS_PER_TIMEOUT = 64;
 
     /** The member. */
@@ -48,6 +51,10 @@ public final class Network {
 
         /** A burst of input has ended. */
         void wake();
+
+        /** The log of this name, if it is open. */
+        @Nullable
+        Replica replica(String log);
 
         /** Asks the state machine of an open log. What it throws refuses the query. */
         byte[] query(String log, byte[] query);
@@ -61,6 +68,7 @@ public final class Network {
     private final FrameFormat format;
     private final Listener listener;
     private final Map<String, Peer> peers = new HashMap<>();
+    private final Map<Served.Key, Served> sessions = new HashMap<>();
     private final Set<Channel> accepted = new HashSet<>();
     private final Set<Connection> dialled = new HashSet<>();
 
@@ -124,7 +132,7 @@ public final class Network {
 
     private Connection.Receiver greet(Connection connection, Hello other) {
         if (other.isClient()) {
-            throw new RefusedException("this member serves no clients");
+            return client(connection, other);
         }
         identity.difference(Identity.read(other.identity())).ifPresent(difference -> {
             throw new RefusedException(self.name() + " (here) and " + other.name() + " (there) differ: " + difference);
@@ -140,6 +148,18 @@ public final class Network {
             peer.moveTo(other.address());
         }
         return new Link(peer, connection);
+    }
+
+    private Served client(Connection connection, Hello client) {
+        if (!client.group().isEmpty() && !client.group().equals(self.group())) {
+            throw new RefusedException(self.name() + " is of the group '" + self.group()
+                    + "', and the client asks for '" + client.group() + "'; give it the group's own file");
+        }
+        if (accepted.size() > MOST_ACCEPTED - KEPT_FOR_MEMBERS) {
+            throw new RefusedException(self.name() + " has " + (MOST_ACCEPTED - KEPT_FOR_MEMBERS)
+                    + " connections, which is the limit for clients; let threads share a client");
+        }
+        return new Served(connection, self.name(), client.address(), listener, sessions);
     }
 
     /** A member that was added while this one lagged, or that waits to be added. */
@@ -213,7 +233,9 @@ public final class Network {
 
         void moveTo(String text) {
             try {
-                address = Address.parse(text);
+                boolean isExposed =
+                        self.tls().isPresent() || !Address.parse(self.address()).isLoopback();
+                address = Address.parse(text).allowed(located || isExposed);
             } catch (IllegalArgumentException e) {
                 self.notices().accept("cannot connect to " + name + ": " + e.getMessage());
             }
@@ -290,7 +312,7 @@ public final class Network {
                 peer.link = this;
             }
             if (kind != Wire.PING) {
-                Wire.require(kind == Wire.FRAME, "an envelope is of an unknown kind");
+                Wire.require(kind == Wire.FRAME, Wire.UNKNOWN);
                 listener.receive(peer.name, format.read(in));
             }
         }

@@ -17,9 +17,10 @@ final class Wire {
     static final byte PING = 2;
     static final byte FRAME = 3;
     static final byte RELAY = 4;
-    static final byte ANSWERS = 5;
-    static final byte QUERY = 6;
-    static final byte REPLY = 7;
+    static final byte QUESTION = 5;
+    static final byte REPLY = 6;
+
+    static final String UNKNOWN = "an envelope is of an unknown kind";
 
     /** No count reaches this, and sums of counts below it do not overflow. */
     private static final long LARGEST = 1L << 61;
@@ -69,6 +70,11 @@ final class Wire {
 
     static String name(ByteBuffer in) {
         return new String(bytes(in, 4 * Limits.NAME), StandardCharsets.UTF_8);
+    }
+
+    /** A reason, fit to be shown. */
+    static String line(ByteBuffer in) {
+        return Notices.shown(new String(bytes(in, 1 << 16), StandardCharsets.UTF_8));
     }
 
     static byte[] bytes(ByteBuffer in, int most) {

@@ -1,0 +1,346 @@
+package dev.earshot.log.net;
+
+import dev.earshot.log.data.Answers;
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.replica.Position;
+import dev.earshot.log.session.Failure;
+import dev.earshot.log.session.Request;
+import dev.earshot.log.session.Session;
+import dev.earshot.runtime.core.RefusedException;
+import io.netty.channel.ChannelException;
+import io.netty.channel.EventLoop;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client's session with one log, on its event loop. It talks to one member, and leaves it only when a connection to
+ * another is ready: to the leader, or to the next member after a time without answers. So it also works through a
+ * follower while it cannot reach the leader.
+ */
+@SuppressWarnings({"FutureReturnValueIgnored", "ReferenceEquality"})
+public final class Caller {
+    private static final int TICKS_PER_TIMEOUT = 8;
+
+    private final EventLoop loop;
+    private final Local self;
+    private final List<Address> seeds;
+    private final long patience;
+    private final boolean goesAnywhere;
+    private final Session session = new Session(new SecureRandom()::nextLong);
+    private final Questions questions = new Questions();
+    private final Runnable step = this::step;
+    private List<Address> addresses;
+    private @Nullable Contact current;
+    private @Nullable Contact candidate;
+    private @Nullable Address leaderTried;
+    private long leaderTriedAt;
+    private String trouble = "no member has answered";
+    private long timeout = TimeUnit.SECONDS.toNanos(1);
+    private long movedAt;
+    private long repeatedAt;
+    private int next;
+    private int dialsInTick;
+    private int fruitlessMoves;
+    private boolean isDue;
+    private boolean isTicking;
+    private boolean hasSent;
+    private boolean isClosed;
+
+    /**
+     * A client that connects to one of the seeds when it has something to send.
+     *
+     * @param patience in nanoseconds
+     * @param goesAnywhere whether it may follow members to addresses that are not loopback
+     */
+    public Caller(EventLoop loop, Local self, List<Address> seeds, long patience, boolean goesAnywhere) {
+        this.goesAnywhere = goesAnywhere;
+        this.loop = loop;
+        this.self = self;
+        this.seeds = List.copyOf(seeds);
+        this.addresses = this.seeds;
+        this.patience = patience;
+    }
+
+    /** Whether this stands for an answer that was too large to be sent. */
+    public static boolean isOmitted(byte[] answer) {
+        return answer == ClientFormat.OMITTED;
+    }
+
+    /** Takes a command, to be applied once and after those before it. */
+    public void submit(Request request) {
+        hasSent &= !session.isIdle();
+        session.add(request, session.isIdle() ? System.nanoTime() : 0);
+        wake();
+    }
+
+    /** Takes a question. */
+    public void ask(Question question) {
+        questions.add(question, System.nanoTime());
+        wake();
+    }
+
+    /** Whether a member may have received one of the requests that wait, or are failing. */
+    public boolean hasSent() {
+        return hasSent;
+    }
+
+    /** Fails all that waits. Nothing may be submitted or asked afterwards. */
+    public void close() {
+        isClosed = true;
+        String why = "the client was closed";
+        drop(current, why);
+        drop(candidate, why);
+        session.fail(Failure.STOPPED, why);
+        questions.fail(System.nanoTime(), 0, Failure.STOPPED, why);
+    }
+
+    private static void drop(@Nullable Contact contact, String why) {
+        if (contact != null) {
+            contact.connection.close(why);
+        }
+    }
+
+    private void wake() {
+        if (!isDue && !isClosed) {
+            isDue = true;
+            loop.execute(step);
+        }
+    }
+
+    private void step() {
+        isDue = false;
+        if (isClosed || (session.isIdle() && questions.isIdle())) {
+            return;
+        }
+        if (!isTicking) {
+            isTicking = true;
+            loop.schedule(this::tick, Math.min(timeout, patience) / TICKS_PER_TIMEOUT, TimeUnit.NANOSECONDS);
+        }
+        if (current != null) {
+            current.send();
+        } else if (candidate == null && dialsInTick++ < addresses.size()) {
+            dialNext();
+        }
+    }
+
+    private void tick() {
+        isTicking = false;
+        dialsInTick = 0;
+        long now = System.nanoTime();
+        if (!session.isIdle() && now - session.since() >= patience) {
+            session.fail(Failure.TIMEOUT, overdue());
+        }
+        if (questions.isOverdue(now, patience)) {
+            questions.fail(now, patience, Failure.TIMEOUT, overdue());
+        }
+        if (current != null) {
+            retry(current, now);
+        }
+        step();
+    }
+
+    private String overdue() {
+        return "the log '" + self.address() + "' gave no answer for " + TimeUnit.NANOSECONDS.toMillis(patience)
+                + " ms: " + trouble + "; see that a majority of its members runs";
+    }
+
+    private void retry(Contact contact, long now) {
+        long stalled = session.isIdle() ? 0 : now - session.since();
+        long silence = Math.max(stalled, questions.isIdle() ? 0 : now - questions.since());
+        if (contact.connection.isFlushed()) {
+            if (!contact.leads || silence > timeout / TICKS_PER_TIMEOUT) {
+                contact.poll();
+            }
+            if (Math.min(stalled, now - repeatedAt) >= timeout / 2) {
+                contact.repeat();
+            }
+            questions.repeat(contact.connection, now, timeout / 2);
+            contact.connection.flush();
+        }
+        // the wait grows, or a slow link would never finish a large chunk
+        if (candidate == null && Math.min(silence, now - movedAt) >= timeout << Math.min(fruitlessMoves / 2, 3)) {
+            fruitlessMoves++;
+            movedAt = now;
+            dialNext();
+        }
+    }
+
+    private void dialNext() {
+        next %= addresses.size();
+        if (current != null && current.address.equals(addresses.get(next))) {
+            next = (next + 1) % addresses.size();
+        }
+        dial(addresses.get(next++));
+    }
+
+    private void dial(Address address) {
+        drop(candidate, "another member leads");
+        try {
+            Contact contact = new Contact(address);
+            candidate = contact;
+            contact.connection.onClose(contact::closed);
+        } catch (ChannelException e) {
+            trouble = "no socket can be opened: " + e.getCause();
+        }
+    }
+
+    /** Learns the members' addresses, and begins to move to the leader. */
+    private void learn(Contact from, Position position) {
+        addresses = new ArrayList<>(seeds);
+        Address leader = null;
+        for (Position.Member member : position.members()) {
+            try {
+                Address address = Address.parse(member.seat().address()).allowed(goesAnywhere);
+                if (!addresses.contains(address)) {
+                    addresses.add(address);
+                }
+                leader = member.seat().name().equals(position.leader()) ? address : leader;
+            } catch (IllegalArgumentException e) {
+                self.notices().accept("cannot connect to " + member.seat().name() + ": " + e.getMessage());
+            }
+        }
+        trouble = from.name + (leader == null ? " knows no leader" : " says that " + position.leader() + " leads");
+        long now = System.nanoTime();
+        boolean wasTried = leader != null && leader.equals(leaderTried) && now - leaderTriedAt < 2 * timeout;
+        if (leader != null && !from.name.equals(position.leader()) && !wasTried) {
+            leaderTried = leader;
+            leaderTriedAt = now;
+            dial(leader);
+        }
+    }
+
+    /** The connection to one member. */
+    private final class Contact implements Connection.Receiver {
+        final Address address;
+        final Connection connection;
+        String name = "";
+        boolean leads;
+        /** The last one, unless it is too old for a session to begin with its slot. */
+        private @Nullable Position position;
+
+        Contact(Address address) {
+            this.address = address;
+            Hello own = Hello.of(self, new byte[0]);
+            this.connection = Connection.dial(loop, address, Connection.ANYBODY, self, own, this::greet);
+        }
+
+        private Connection.Receiver greet(Connection unused, Hello member) {
+            if (member.isClient()) {
+                throw new RefusedException("both ends are clients");
+            }
+            name = member.name();
+            timeout = Wire.within(member.timeout(), TICKS_PER_TIMEOUT, Long.MAX_VALUE >> 4);
+            return this;
+        }
+
+        @Override
+        public int largest() {
+            return ClientFormat.LARGEST_REPLY;
+        }
+
+        @Override
+        public void opened() {
+            poll();
+        }
+
+        void closed() {
+            if (this == current || (this == candidate && current == null)) {
+                trouble = connection.failure();
+            }
+            current = this == current ? null : current;
+            candidate = this == candidate ? null : candidate;
+            wake();
+        }
+
+        void poll() {
+            connection.sendSoon(ClientFormat.question(0, Question.Kind.STATUS, new byte[0]));
+        }
+
+        void send() {
+            Position known = position;
+            for (Chunk chunk; known != null && (chunk = session.next(Math.max(0, known.slot()))) != null; ) {
+                hasSent = true;
+                write(chunk);
+            }
+            if (!questions.isIdle()) {
+                questions.send(connection, System.nanoTime());
+            }
+            connection.flush();
+        }
+
+        void repeat() {
+            repeatedAt = System.nanoTime();
+            session.repeat(this::write);
+        }
+
+        private void write(Chunk chunk) {
+            connection.write(ClientFormat.relay(chunk));
+        }
+
+        @Override
+        public void receive(byte kind, ByteBuffer in) {
+            if (kind == Wire.PING) {
+                return;
+            }
+            Wire.require(kind == Wire.REPLY, Wire.UNKNOWN);
+            leads = Wire.flag(in);
+            Reply reply = ClientFormat.reply(in);
+            long now = System.nanoTime();
+            if (reply instanceof Reply.Applied applied) {
+                applied(applied.answers(), now);
+            } else if (reply instanceof Reply.Value value) {
+                fruitlessMoves = 0;
+                questions
+                        .answered(value.id(), Question.OfState.class, now)
+                        .ifPresent(query -> query.answered(value.index(), value.bytes()));
+            } else if (reply instanceof Reply.Described described) {
+                described(described.id(), described.position(), now);
+            } else if (reply instanceof Reply.Refused refused) {
+                questions.answered(refused.id(), Question.class, now).ifPresent(query -> query.refused(refused.why()));
+            } else {
+                connection.close(((Reply.Unavailable) reply).why());
+            }
+        }
+
+        private void applied(Answers answers, long now) {
+            if (answers.isEvicted() && answers.session() == session.id()) {
+                position = null;
+                poll();
+            }
+            fruitlessMoves = 0;
+            session.answered(answers, now);
+        }
+
+        private void described(long id, Position latest, long now) {
+            if (this == candidate) {
+                Contact old = current;
+                current = this;
+                candidate = null;
+                drop(old, "the client has moved");
+                movedAt = now;
+                repeat();
+                questions.repeat(connection, now, 0);
+            } else if (position != null && !Objects.equals(position.leader(), latest.leader())) {
+                repeat();
+            }
+            position = latest;
+            learn(this, latest);
+            // the leader, which the client is about to reach, knows more
+            if (candidate == null || !questions.defer(id)) {
+                questions
+                        .answered(id, Question.OfPosition.class, now)
+                        .ifPresent(status -> status.answered(name, latest));
+            }
+        }
+
+        @Override
+        public void drained() {
+            wake();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package dev.earshot.log.net;
+
+import dev.earshot.log.replica.Position;
+import dev.earshot.log.session.Failure;
+
+/** What a client asks without changing the log. It is answered, refused or failed, once. */
+public interface Question {
+    /** The status of the log, or a query with its guarantee. */
+    enum Kind {
+        STATUS,
+        LINEARIZABLE,
+        LEASE,
+        STALE
+    }
+
+    Kind kind();
+
+    /** The query, which is not changed. */
+    byte[] bytes();
+
+    /** The state machine does not answer the query. */
+    void refused(String why);
+
+    void failed(Failure failure, String message);
+
+    /** A query. */
+    interface OfState extends Question {
+        /** The answer is from the state after the command with this index. */
+        void answered(long index, byte[] answer);
+    }
+
+    /** A question of the kind {@link Kind#STATUS}. */
+    interface OfPosition extends Question {
+        void answered(String member, Position position);
+    }
+}

@@ -1,0 +1,148 @@
+package dev.earshot.log.net;
+
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.Seat;
+import dev.earshot.log.replica.Reading;
+import dev.earshot.log.replica.Replica;
+import dev.earshot.log.session.Failure;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A member's end of a client's connection. What exceeds a bound is dropped, and the client repeats it. */
+final class Served implements Connection.Receiver {
+    private static final int WAITING_BYTES = 8 << 20;
+    private static final Question.Kind[] KINDS = Question.Kind.values();
+
+    private final Connection connection;
+    private final String member;
+    private final String log;
+    private final Network.Listener listener;
+    private final Map<Key, Served> sessions;
+    private final Set<Long> waiting = new HashSet<>();
+    private int waitingBytes;
+    private @Nullable Key session;
+
+    /** A session of a log. */
+    record Key(String log, long session) {}
+
+    /** @param sessions the newest connection of each session at this member */
+    Served(Connection connection, String member, String log, Network.Listener listener, Map<Key, Served> sessions) {
+        this.connection = connection;
+        this.member = member;
+        this.log = log;
+        this.listener = listener;
+        this.sessions = sessions;
+    }
+
+    @Override
+    public int largest() {
+        return ClientFormat.LARGEST_REQUEST;
+    }
+
+    @Override
+    public void opened() {
+        connection.onClose(this::forget);
+    }
+
+    @Override
+    public void receive(byte kind, ByteBuffer in) {
+        if (kind == Wire.RELAY) {
+            relay(Wire.chunk(in));
+        } else if (kind == Wire.QUESTION) {
+            ask(in.getLong(), Wire.choice(in, KINDS), Wire.bytes(in, Limits.COMMAND));
+        } else {
+            Wire.require(kind == Wire.PING, Wire.UNKNOWN);
+        }
+    }
+
+    @Override
+    public void drained() {
+        listener.wake();
+    }
+
+    private void relay(Chunk chunk) {
+        if (session == null || session.session() != chunk.session()) {
+            forget();
+            session = new Key(log, chunk.session());
+            sessions.put(session, this);
+        }
+        Replica replica = listener.replica(log);
+        if (replica != null && connection.hasRoom()) {
+            replica.relay(chunk, answers -> send(new Reply.Applied(answers)));
+        }
+    }
+
+    private void forget() {
+        Replica replica = listener.replica(log);
+        if (session != null && sessions.remove(session, this) && replica != null) {
+            replica.forget(session.session());
+        }
+    }
+
+    private void ask(long id, Question.Kind kind, byte[] query) {
+        if (!connection.hasRoom()) {
+            return;
+        }
+        Replica replica = listener.replica(log);
+        String stopped = replica == null ? null : replica.stopped();
+        if (replica == null || stopped != null) {
+            send(new Reply.Unavailable(stopped != null ? stopped : member + " has no open log '" + log + "'"));
+        } else if (kind == Question.Kind.STATUS) {
+            send(new Reply.Described(id, replica.position()));
+        } else if (kind == Question.Kind.STALE) {
+            evaluate(id, replica.applied(), query);
+        } else if (waitingBytes < WAITING_BYTES && waiting.add(id)) {
+            waitingBytes += query.length + ClientFormat.QUERY_OVERHEAD;
+            replica.read(kind == Question.Kind.LEASE, reading(id, query));
+        }
+    }
+
+    private Reading reading(long id, byte[] query) {
+        return new Reading() {
+            @Override
+            public void ready(long index) {
+                if (end()) {
+                    evaluate(id, index, query);
+                }
+            }
+
+            @Override
+            public void failed(Failure failure, String message) {
+                end();
+                send(new Reply.Unavailable(message));
+            }
+
+            private boolean end() {
+                waiting.remove(id);
+                waitingBytes -= query.length + ClientFormat.QUERY_OVERHEAD;
+                return connection.hasRoom();
+            }
+        };
+    }
+
+    private void evaluate(long id, long index, byte[] query) {
+        Reply reply;
+        try {
+            byte[] value = listener.query(log, query);
+            reply = value.length <= Limits.ANSWERS
+                    ? new Reply.Value(id, index, value)
+                    : new Reply.Refused(id, "its answer has " + value.length + " bytes, and the limit is 64 MiB");
+        } catch (RuntimeException | StackOverflowError | AssertionError e) {
+            reply = new Reply.Refused(id, e.getMessage() != null ? e.getMessage() : e.toString());
+        }
+        send(reply);
+    }
+
+    private void send(Reply reply) {
+        Replica replica = listener.replica(log);
+        Seat leader = replica == null ? null : replica.leader();
+        if (connection.hasRoom()) {
+            connection.sendSoon(
+                    ClientFormat.reply(leader != null && leader.name().equals(member), reply));
+        }
+    }
+}
