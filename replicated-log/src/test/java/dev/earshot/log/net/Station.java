@@ -1,0 +1,96 @@
+package dev.earshot.log.net;
+
+import dev.earshot.log.message.Frame;
+import dev.earshot.log.replica.Replica;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.runtime.tls.Tls;
+import io.netty.channel.EventLoop;
+import java.nio.channels.ServerSocketChannel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A network on a free port of loopback, without logs, that records what it is told. */
+final class Station implements Network.Listener {
+    static final Frame HEARTBEAT = new Frame(0, 0, false, List.of());
+
+    /** A frame that is no heartbeat. */
+    record Arrival(String from, Frame frame) {}
+
+    final BlockingQueue<Arrival> arrivals = new LinkedBlockingQueue<>();
+    final BlockingQueue<String> connected = new LinkedBlockingQueue<>();
+    final BlockingQueue<String> notices = new LinkedBlockingQueue<>();
+    final int port;
+    final String address;
+
+    private final EventLoop loop;
+    private final Network network;
+
+    Station(
+            EventLoop loop,
+            String group,
+            String name,
+            Duration timeout,
+            SlotProtocol protocol,
+            Function<Notices, Optional<Tls>> tls) {
+        this.loop = loop;
+        ServerSocketChannel socket = Network.listen("127.0.0.1", 0);
+        port = socket.socket().getLocalPort();
+        address = "127.0.0.1:" + port;
+        Notices once = new Notices(notices::add);
+        network = new Network(
+                loop,
+                socket,
+                new Local(group, name, address, tls.apply(once), timeout.toNanos(), once),
+                protocol,
+                this);
+        run(Network::start);
+    }
+
+    /** The next element; only a test that fails waits as long as this may. */
+    static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
+        return Objects.requireNonNull(queue.poll(60, TimeUnit.SECONDS), "nothing came");
+    }
+
+    void run(Consumer<Network> action) {
+        loop.submit(() -> action.accept(network)).syncUninterruptibly();
+    }
+
+    /** Sends heartbeats, as a host does, until the future is cancelled. */
+    Future<?> beat(String to) {
+        return loop.scheduleWithFixedDelay(() -> network.send(to, HEARTBEAT), 0, 10, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void receive(String from, Frame frame) {
+        if (!frame.equals(HEARTBEAT)) {
+            arrivals.add(new Arrival(from, frame));
+        }
+    }
+
+    @Override
+    public void reconnected(String peer) {
+        connected.add(peer);
+    }
+
+    @Override
+    public void wake() {}
+
+    @Override
+    public @Nullable Replica replica(String log) {
+        return null;
+    }
+
+    @Override
+    public byte[] query(String log, byte[] query) {
+        throw new AssertionError("there is no log");
+    }
+}

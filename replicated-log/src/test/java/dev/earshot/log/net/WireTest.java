@@ -1,0 +1,257 @@
+package dev.earshot.log.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.log.data.Answers;
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.data.Config;
+import dev.earshot.log.data.Limits;
+import dev.earshot.log.message.Frame;
+import dev.earshot.log.message.Message;
+import dev.earshot.log.message.Packet;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.runtime.codec.MalformedException;
+import dev.earshot.runtime.core.RefusedException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class WireTest {
+    private static final int HEAD = Integer.BYTES + 1;
+
+    private final FrameFormat format = new FrameFormat(SlotProtocol.standard().codecs());
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Case(String name, Object value, byte[] bytes, Function<ByteBuffer, Object> reader) {}
+
+    private List<Case> cases() {
+        List<Case> cases = new ArrayList<>();
+        for (Message message : Samples.MESSAGES) {
+            Frame frame = Samples.frame(List.of(message));
+            cases.add(new Case(
+                    message.getClass().getSimpleName(), frame, write(frame).get(0), format::read));
+        }
+        Frame heartbeat = new Frame(21, -22, false, List.of());
+        cases.add(new Case("heartbeat", heartbeat, write(heartbeat).get(0), format::read));
+        Hello hello = new Hello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2});
+        cases.add(new Case("hello", hello, Samples.bytes(hello.write()), Hello::read));
+        cases.add(new Case("relay", Samples.CHUNK, Samples.bytes(ClientFormat.relay(Samples.CHUNK)), Wire::chunk));
+        byte[] query = {3, 4};
+        cases.add(new Case(
+                "question",
+                List.of(12L, Question.Kind.LEASE, query),
+                Samples.bytes(ClientFormat.question(12, Question.Kind.LEASE, query)),
+                in -> List.of(in.getLong(), Wire.choice(in, Question.Kind.values()), Wire.bytes(in, 2))));
+        for (Reply reply : Samples.REPLIES) {
+            cases.add(new Case(
+                    reply.getClass().getSimpleName(),
+                    List.of(true, reply),
+                    Samples.bytes(ClientFormat.reply(true, reply)),
+                    in -> List.of(Wire.flag(in), ClientFormat.reply(in))));
+        }
+        return cases;
+    }
+
+    private List<byte[]> write(Frame frame) {
+        List<byte[]> envelopes = new ArrayList<>();
+        format.write(frame, envelope -> envelopes.add(Samples.bytes(envelope)));
+        return envelopes;
+    }
+
+    private static ByteBuffer body(byte[] envelope) {
+        return ByteBuffer.wrap(envelope).position(HEAD);
+    }
+
+    private List<Packet> packets(List<byte[]> envelopes) {
+        return envelopes.stream()
+                .flatMap(envelope -> format.read(body(envelope)).packets().stream())
+                .toList();
+    }
+
+    private static Stream<Class<?>> records(Class<?> type) {
+        return type.isSealed() ? Stream.of(type.getPermittedSubclasses()).flatMap(WireTest::records) : Stream.of(type);
+    }
+
+    @Test
+    void every_kind_of_message_has_a_sample() {
+        assertThat(Samples.MESSAGES.stream().<Class<?>>map(Object::getClass))
+                .hasSameElementsAs(records(Message.class).toList());
+        assertThat(Samples.REPLIES.stream().<Class<?>>map(Object::getClass))
+                .hasSameElementsAs(records(Reply.class).toList());
+    }
+
+    @Test
+    void what_is_written_is_read_back_whole() {
+        for (Case each : cases()) {
+            ByteBuffer in = body(each.bytes());
+
+            Object read = each.reader().apply(in);
+
+            assertThat(read).as(each.name()).usingRecursiveComparison().isEqualTo(each.value());
+            assertThat(in.remaining()).as(each.name()).isZero();
+        }
+    }
+
+    @Test
+    void version_1_has_its_frozen_bytes() throws IOException {
+        List<String> written = cases().stream()
+                .map(each -> each.name() + " " + HexFormat.of().formatHex(each.bytes()))
+                .toList();
+
+        try (InputStream frozen = Objects.requireNonNull(getClass().getResourceAsStream("/log-wire/1.txt"))) {
+            assertThat(written)
+                    .isEqualTo(new String(frozen.readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList());
+        }
+    }
+
+    @Test
+    void damaged_bytes_are_read_or_refused_and_nothing_else() {
+        for (Case each : cases()) {
+            int refused = 0;
+            for (int seed = 0; seed < 200; seed++) {
+                Random random = new Random(seed * 7919L);
+                int length = each.bytes().length;
+                byte[] damaged = Arrays.copyOf(each.bytes(), seed % 4 == 0 ? random.nextInt(HEAD + 1, length) : length);
+                for (int left = random.nextInt(1, 4); left > 0; left--) {
+                    damaged[random.nextInt(HEAD, damaged.length)] = (byte) random.nextInt();
+                }
+                try {
+                    assertThat(each.reader().apply(body(damaged))).isNotNull();
+                } catch (MalformedException | BufferUnderflowException | RefusedException e) {
+                    refused++;
+                } catch (RuntimeException e) {
+                    throw new AssertionError(each.name() + " with seed " + seed, e);
+                }
+            }
+            assertThat(refused).as(each.name()).isPositive();
+        }
+    }
+
+    @Test
+    void numbers_and_configurations_that_no_member_sends_are_refused() {
+        byte[][] commands = {{1}};
+        List<Message> wrong = List.of(
+                new Message.Wake(1, -1),
+                new Message.Ahead(1, Integer.MAX_VALUE),
+                new Message.Decided(-1, Samples.BATCH),
+                new Message.Offer(Long.MAX_VALUE, Samples.BATCH),
+                new Message.FetchPiece(1, -1),
+                new Message.Probed(1, 1, -1),
+                new Message.Piece(1, 2, 0, 2, new byte[1]),
+                new Message.Piece(1, 1 << 30, 0, 0, new byte[Limits.PIECE + 1]),
+                new Message.Submit(Chunk.of(1, 0, 0, 0, Chunk.Kind.COMMAND, commands), true),
+                new Message.Submit(Chunk.of(1, 0, 2, 2, Chunk.Kind.COMMAND, commands), true),
+                new Message.Submit(Chunk.of(1, 0, 1, 0, Chunk.Kind.CHANGE, commands), true),
+                new Message.Genesis(new Config(List.of(Samples.VOTER, Samples.LEARNER), "p2", 0)),
+                new Message.Genesis(new Config(List.of(Samples.VOTER, Samples.VOTER), "p0", 0)));
+
+        for (Message message : wrong) {
+            List<byte[]> envelopes = write(Samples.frame(List.of(message)));
+            assertThatThrownBy(() -> packets(envelopes), "%s", message).isInstanceOf(MalformedException.class);
+        }
+    }
+
+    @Test
+    void a_frame_of_many_logs_is_split_between_its_packets() {
+        List<Packet> packets = IntStream.range(0, 30_000)
+                .mapToObj(i -> new Packet("log" + i, 1, i, i, i, i, List.of(new Message.Fetch())))
+                .toList();
+
+        List<byte[]> envelopes = write(new Frame(1, 2, true, packets));
+
+        assertThat(envelopes.size()).isEqualTo(2);
+        assertThat(packets(envelopes).equals(packets)).isTrue();
+    }
+
+    @Test
+    void only_the_last_part_of_a_split_packet_has_its_commit() {
+        List<Message> messages = LongStream.range(0, FrameFormat.ITEMS + 10)
+                .<Message>mapToObj(Message.Canvass::new)
+                .toList();
+
+        List<Packet> parts = packets(write(Samples.frame(messages)));
+
+        assertThat(parts.stream().map(part -> List.of(part.commit(), part.index(), part.touched(), part.floor())))
+                .containsExactly(List.of(0L, 0L, 44L, 0L), List.of(40L, 92L, 44L, 38L));
+        assertThat(parts.stream()
+                        .flatMap(part -> part.messages().stream())
+                        .toList()
+                        .equals(messages))
+                .isTrue();
+    }
+
+    @Test
+    @Tag("slow")
+    void a_packet_is_split_at_16_MiB_and_its_rest_is_dropped_when_there_is_no_room() {
+        Frame frame =
+                Samples.frame(Collections.nCopies(70, new Message.Piece(1, 1 << 30, 0, 0, new byte[Limits.PIECE])));
+        List<byte[]> first = new ArrayList<>();
+
+        format.write(frame, envelope -> !first.add(Samples.bytes(envelope)));
+
+        assertThat(packets(write(frame)).stream().map(part -> part.messages().size()))
+                .containsExactly(32, 32, 6);
+        assertThat(first.size()).isEqualTo(1);
+    }
+
+    @Test
+    @Tag("slow")
+    void answers_beyond_the_limit_are_marked_and_the_others_arrive() {
+        byte[] large = new byte[Limits.ANSWERS / 2 + 1];
+        Answers answers = new Answers(1, 1, 1, new byte[][] {large, large, {}, {1}});
+        byte[] bytes = Samples.bytes(ClientFormat.reply(true, new Reply.Applied(answers)));
+
+        byte[][] read = ((Reply.Applied) ClientFormat.reply(body(bytes).position(HEAD + 1)))
+                .answers()
+                .answers();
+
+        assertThat(Stream.of(read).map(answer -> Caller.isOmitted(answer) ? -1 : answer.length))
+                .containsExactly(large.length, -1, 0, 1);
+    }
+
+    @Test
+    void an_address_is_a_host_and_a_port() {
+        assertThat(Address.parse("[::1]:7400"))
+                .isEqualTo(new Address("::1", 7400))
+                .hasToString("[::1]:7400");
+        assertThat(Address.parse("localhost:65535")).isEqualTo(new Address("localhost", 65535));
+        for (String wrong : List.of("", "localhost", "::1:7400", "localhost:0", "localhost:65536", "a b:1")) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> Address.parse(wrong))
+                    .withMessage(
+                            "'%s' is no address; give host:port with a port from 1 to 65535, such as 127.0.0.1:7400 or"
+                                    + " [::1]:7400",
+                            wrong);
+        }
+    }
+
+    @Test
+    void a_notice_is_given_once_and_on_one_line() {
+        List<String> lines = new ArrayList<>();
+        Notices notices = new Notices(lines::add);
+
+        Stream.of("a\nb", "c", "a\nb").forEach(notices);
+        IntStream.range(0, 1000).forEach(i -> notices.accept("line " + i));
+
+        assertThat(lines).startsWith("a?b", "c", "line 0").hasSize(256);
+    }
+}

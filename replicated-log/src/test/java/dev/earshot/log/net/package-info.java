@@ -1,0 +1,4 @@
+@NullMarked
+package dev.earshot.log.net;
+
+import org.jspecify.annotations.NullMarked;
