@@ -32,6 +32,23 @@ class StoreCrashTest {
     }
 
     @Test
+    @Tag("slow")
+    void so_does_a_failure_at_any_change_and_a_power_cut_at_any_change_of_the_next_start() throws IOException {
+        long seed = 0;
+        for (int first = 0; first < 50; first++) {
+            for (int second = 0; second < 14; second++) {
+                for (int i = 0; i < 8; i++) {
+                    try {
+                        new Run(++seed, volume -> volume).twoFaults(first, second);
+                    } catch (AssertionError | UncheckedIOException e) {
+                        throw new AssertionError("seed " + seed, e);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
     void the_check_catches_a_volume_that_does_not_sync_its_folder() {
         assertThatThrownBy(() -> seeds(0, 30, volume -> new Lying(volume, "folder")))
                 .isInstanceOf(AssertionError.class);
@@ -91,6 +108,35 @@ class StoreCrashTest {
             } catch (IOException | UncheckedIOException e) {
                 assertThat(e).hasMessageContaining("is damaged: " + flipped + " at offset");
             }
+        }
+
+        void twoFaults(int first, int second) throws IOException {
+            DiskStore store = Samples.open(volume, Samples.SEGMENT);
+            disk.failAfter(first);
+            try {
+                for (int slot = 1; slot <= 8; slot++) {
+                    Entry entry = Samples.chosen(slot, 600);
+                    appended.add(new Appended(0, slot, Samples.text(entry)));
+                    Samples.sync(store, "a", entry);
+                    durable = (int) store.synced();
+                    if (slot % 4 == 0) {
+                        Samples.snapshot(store, "a", slot - 1, 100);
+                        snapshots[0] = slot - 1;
+                    }
+                }
+            } catch (IOException | UncheckedIOException e) {
+                expected(e);
+            }
+            disk.kill();
+            disk.failAfter(second);
+            try {
+                compare(open());
+            } catch (UncheckedIOException e) {
+                expected(e);
+            }
+            disk.crash();
+            disk.heal();
+            compare(open());
         }
 
         private DiskStore open() {
