@@ -6,6 +6,7 @@ import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Obligation;
@@ -29,12 +30,13 @@ import java.util.stream.Stream;
 final class Survivors {
     private Survivors() {}
 
-    /** For each such assumption, the number that it asks for; none if a stated invariant counts who is alive. */
+    /** For each such assumption, the number that it asks for; none if a stated invariant bounds that number. */
     static List<StatedClaim> guesses(TransitionSystem system) {
         boolean isStated = system.claims().stream()
                 .filter(StatedClaim::isInvariant)
                 .flatMap(invariant -> invariant.at().stream())
-                .anyMatch(at -> countsAlive(at.formula()));
+                .flatMap(at -> conjuncts(at.formula()))
+                .anyMatch(Survivors::boundsAlive);
         return isStated
                 ? List.of()
                 : system.assumptions().stream()
@@ -75,6 +77,14 @@ final class Survivors {
         return formula instanceof Apply all && all.is(Operator.AND)
                 ? all.arguments().stream().flatMap(Survivors::conjuncts)
                 : Stream.of(formula);
+    }
+
+    /** Whether it compares that count with constants alone. One that ties it to the state or the phase is no bound. */
+    private static boolean boundsAlive(Term formula) {
+        return countsAlive(formula)
+                && Rewriting.functions(formula).stream()
+                        .allMatch(function -> function.equals(Vocabulary.ALIVE)
+                                || (function.role() == Role.PARAMETER && !function.equals(Vocabulary.PHASE)));
     }
 
     /** Whether it counts those that are alive, or those that are not. */

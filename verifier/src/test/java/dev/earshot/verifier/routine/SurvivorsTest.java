@@ -79,6 +79,16 @@ class SurvivorsTest {
     }
 
     @Test
+    void an_invariant_that_counts_crashes_without_bounding_them_does_not_replace_it() {
+        assertThat(found(spec -> {
+                    spec.assume(PerRound.synchronousCrash(p -> p.n() - 1));
+                    spec.invariant(
+                            "alone only after a crash", g -> g.forAll(p -> !p.alone || g.count(q -> !g.alive(q)) > 0));
+                }))
+                .containsExactly("enough are alive for synchronous-crash(f)");
+    }
+
+    @Test
     void liars_are_counted_too() {
         assertThat(found(spec -> spec.assume(ValueFaults.synchronousByzantine(p -> 1))))
                 .containsExactly("enough are alive for synchronous-byzantine(f)");
