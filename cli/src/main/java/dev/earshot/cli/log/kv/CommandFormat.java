@@ -1,0 +1,108 @@
+package dev.earshot.cli.log.kv;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The bytes of the store's commands and answers; see docs/formats/key-value.md. */
+public final class CommandFormat {
+    private static final short MAGIC = 'K' << 8 | 'V';
+    private static final byte VERSION = 1;
+    private static final int HEADER = 3;
+    private static final int OPERATION = 14;
+    private static final Operation.Kind[] KINDS = Operation.Kind.values();
+
+    private CommandFormat() {}
+
+    /** A command that runs the operations in order. Without any, it only moves the log's time. */
+    public static byte[] command(List<Operation> operations) {
+        int size = HEADER;
+        for (Operation operation : operations) {
+            size += OPERATION;
+            for (byte[] argument : operation.arguments()) {
+                size += Integer.BYTES + argument.length;
+            }
+        }
+        ByteBuffer out = ByteBuffer.allocate(size).putShort(MAGIC).put(VERSION);
+        for (Operation operation : operations) {
+            out.put((byte) operation.kind().ordinal()).put((byte) operation.flags());
+            out.putLong(operation.number()).putInt(operation.arguments().size());
+            operation
+                    .arguments()
+                    .forEach(argument -> out.putInt(argument.length).put(argument));
+        }
+        return out.array();
+    }
+
+    /**
+     * The operations of a command. There are none in other bytes, which any client of the log can append.
+     *
+     * @throws IllegalStateException if the version is a later one: skipping it would make this member differ
+     */
+    static List<Operation> operations(byte[] command) {
+        ByteBuffer in = ByteBuffer.wrap(command);
+        if (command.length < HEADER || in.getShort() != MAGIC) {
+            return List.of();
+        }
+        requireKnown("command", in.get());
+        List<Operation> operations = new ArrayList<>();
+        try {
+            while (in.hasRemaining()) {
+                int code = Byte.toUnsignedInt(in.get());
+                int flags = in.get();
+                long number = in.getLong();
+                List<byte[]> arguments = new ArrayList<>();
+                for (int count = in.getInt(); count > 0; count--) {
+                    arguments.add(bytes(in));
+                }
+                if (code >= KINDS.length || !KINDS[code].takes(arguments.size())) {
+                    return List.of();
+                }
+                operations.add(new Operation(KINDS[code], flags, number, arguments));
+            }
+            return operations;
+        } catch (BufferUnderflowException e) {
+            return List.of();
+        }
+    }
+
+    static void requireKnown(String what, int version) {
+        if (version != VERSION) {
+            throw new IllegalStateException("a " + what + " of the key-value store has version " + version
+                    + ", and this Earshot reads version " + VERSION + "; upgrade this member");
+        }
+    }
+
+    static byte[] answer(List<Reply> replies) {
+        long size = 0;
+        for (Reply reply : replies) {
+            size += Integer.BYTES + reply.size();
+        }
+        ByteBuffer out = ByteBuffer.allocate(Math.toIntExact(size));
+        for (Reply reply : replies) {
+            out.putInt((int) reply.size());
+            reply.parts().forEach(out::put);
+        }
+        return out.array();
+    }
+
+    /** The replies to the operations that ran, which are the first ones of the command. */
+    public static List<Reply> replies(byte[] answer) {
+        List<Reply> replies = new ArrayList<>();
+        for (ByteBuffer in = ByteBuffer.wrap(answer); in.hasRemaining(); ) {
+            replies.add(Reply.of(bytes(in)));
+        }
+        return replies;
+    }
+
+    private static byte[] bytes(ByteBuffer in) {
+        int length = in.getInt();
+        if (length < 0 || length > in.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
+    }
+}
