@@ -60,7 +60,24 @@ class ArchitectureTest {
                     "dev.earshot..",
                     "picocli..",
                     "com.fasterxml.jackson.core..",
-                    "com.sun.net.httpserver..");
+                    "com.sun.net.httpserver..",
+                    "javax.net.ssl..",
+                    "io.netty..");
+
+    @ArchTest
+    static final ArchRule only_the_port_for_redis_clients_sees_netty = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.earshot.cli.log.resp")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("io.netty..");
+
+    @ArchTest
+    static final ArchRule the_key_value_service_uses_only_the_api_of_the_log = noClasses()
+            .that()
+            .resideInAnyPackage("dev.earshot.cli.log.kv", "dev.earshot.cli.log.resp")
+            .should()
+            .dependOnClassesThat(resideInAPackage("dev.earshot.log..").and(resideOutsideOfPackage("dev.earshot.log")));
 
     @ArchTest
     static final ArchRule only_the_workbench_serves_http = noClasses()

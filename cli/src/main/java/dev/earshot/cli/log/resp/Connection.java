@@ -1,0 +1,289 @@
+package dev.earshot.cli.log.resp;
+
+import dev.earshot.cli.log.kv.CommandFormat;
+import dev.earshot.cli.log.kv.Operation;
+import dev.earshot.cli.log.kv.Reply;
+import dev.earshot.cli.log.resp.RequestReader.Request;
+import dev.earshot.log.LogException;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannel;
+import io.netty.handler.codec.redis.RedisCodecException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the requests of one connection in order.
+ *
+ * <p>One <i>run</i> of requests is in flight at a time, and what arrives meanwhile forms the next. A run of reads is one
+ * read of the log. A run with a write is one command, its reads included, so these see the connection's earlier writes
+ * and not its later ones. The store may answer only the first part of a run; the rest goes into the next.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a channel whose write fails is closed
+final class Connection extends ChannelInboundHandlerAdapter {
+    /** A run has no more than this weight, unless it is one request. With as much queued, reading stops. */
+    private static final int RUN_BYTES = 1 << 16;
+
+    private static final int REPLY_BYTES = 16 << 20;
+    /** With this much unsent, requests wait. It is large because clients write a whole pipeline before they read. */
+    private static final int UNSENT_BYTES = 32 << 20;
+
+    private static final int RETRY_MILLIS = 10;
+    private static final int LINGER_SECONDS = 2;
+
+    private record Queued(Step step, int weight) {}
+
+    /** What the last answer has shown about the first request in the queue. */
+    private enum First {
+        ORDINARY,
+        /** It reads a key that is due, so it goes through the log. */
+        DUE,
+        /** Its reply is too large for the log, which has just moved its time; so it is read alone. */
+        LARGE
+    }
+
+    private final DuplexChannel channel;
+    private final Service service;
+    private final Client client;
+    private final RequestReader reader;
+    private final LongConsumer growth;
+    private final ArrayDeque<Queued> queue = new ArrayDeque<>();
+    private First first = First.ORDINARY;
+    private long queued;
+    private long unsent;
+    private long held;
+    private boolean inFlight;
+    private boolean ending;
+
+    /** @param growth takes each change of {@link #held} */
+    Connection(DuplexChannel channel, Service service, Client client, LongConsumer growth) {
+        this.channel = channel;
+        this.service = service;
+        this.client = client;
+        this.growth = growth;
+        this.reader = new RequestReader(client::isAuthenticated);
+    }
+
+    void start() {
+        channel.pipeline().addLast(reader.handlers()).addLast(this);
+    }
+
+    /** The bytes of its requests and replies in memory. */
+    long held() {
+        return held;
+    }
+
+    /** Drops what waits, and closes at once. */
+    void abort() {
+        dropRequests();
+        channel.close();
+        account();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        Request request = (Request) message;
+        add(client.interpret(request.words()), request.weight());
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        proceed();
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof ChannelInputShutdownEvent) {
+            add(new Step.Last(Reply.of(new byte[0])), 0);
+            proceed();
+            if (channel.isOutputShutdown()) {
+                channel.close();
+            }
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        abort();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof RedisCodecException malformed) {
+            String why = malformed.getCause() == null ? malformed.getMessage() : "malformed line";
+            add(new Step.Last(Reply.error("ERR Protocol error: " + why)), 0);
+        } else {
+            abort();
+        }
+    }
+
+    private void add(Step step, int weight) {
+        if (!ending) {
+            queue.add(new Queued(step, weight));
+            queued += weight;
+        }
+        if (step instanceof Step.Last) {
+            ending = true;
+            reader.stop();
+        }
+        if (queued >= RUN_BYTES) {
+            channel.config().setAutoRead(false);
+        }
+    }
+
+    private void dropRequests() {
+        ending = true;
+        reader.stop();
+        queue.clear();
+        queued = 0;
+    }
+
+    private void proceed() {
+        while (!inFlight && !queue.isEmpty() && unsent < UNSENT_BYTES) {
+            if (queue.getFirst().step() instanceof Step.Stored) {
+                submit(nextRun());
+            } else {
+                send(List.of());
+            }
+        }
+        channel.config().setAutoRead(queued < RUN_BYTES);
+        account();
+    }
+
+    private void account() {
+        long change = (channel.isOpen() ? reader.weight() + queued + unsent : 0) - held;
+        held += change;
+        growth.accept(change);
+    }
+
+    private List<Operation> nextRun() {
+        List<Operation> run = new ArrayList<>();
+        long weight = 0;
+        for (Queued next : queue) {
+            weight += next.weight();
+            if (!run.isEmpty() && (weight > RUN_BYTES || first == First.LARGE)) {
+                break;
+            }
+            if (next.step() instanceof Step.Stored stored) {
+                run.add(stored.operation());
+            }
+        }
+        return run;
+    }
+
+    private void submit(List<Operation> run) {
+        inFlight = true;
+        if (first == First.DUE
+                || run.stream().anyMatch(operation -> operation.kind().writes())) {
+            service.log()
+                    .append(CommandFormat.command(run))
+                    .whenCompleteAsync(
+                            (answer, failure) -> completed(
+                                    run,
+                                    answer == null ? List.of() : CommandFormat.replies(answer.value()),
+                                    failure,
+                                    First.LARGE),
+                            channel.eventLoop());
+        } else {
+            long clock = first == First.LARGE ? 0 : service.clock().millis();
+            service.log()
+                    .read(service.reads(), store -> store.read(run, clock))
+                    .whenCompleteAsync(
+                            (answer, failure) ->
+                                    completed(run, answer == null ? List.of() : answer.value(), failure, First.DUE),
+                            channel.eventLoop());
+        }
+    }
+
+    /** @param ifNone what it means if there is no reply */
+    private void completed(List<Operation> run, List<Reply> replies, @Nullable Throwable failure, First ifNone) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof LogException full && full.reason() == LogException.Reason.OVERLOADED) {
+            channel.eventLoop().schedule(this::resume, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+            return;
+        }
+        first = cause == null && replies.isEmpty() ? ifNone : First.ORDINARY;
+        try {
+            send(
+                    cause == null
+                            ? replies
+                            : run.stream()
+                                    .map(operation -> failed(operation, cause))
+                                    .toList());
+        } catch (RuntimeException | OutOfMemoryError e) {
+            // direct memory can run out; an exception in this callback would leave the client waiting
+            abort();
+        }
+        resume();
+    }
+
+    private void resume() {
+        inFlight = false;
+        proceed();
+    }
+
+    static Reply failed(Operation operation, Throwable cause) {
+        boolean neverApplied = cause instanceof LogException known && !known.mayHaveBeenApplied();
+        return Reply.error(
+                operation.kind().writes() && !neverApplied
+                        ? "UNKNOWN the command may or may not take effect: " + cause.getMessage()
+                        : "TRYAGAIN the command had no effect: " + cause.getMessage());
+    }
+
+    /** Sends these replies of the store, and the local ones among and after them. */
+    private void send(List<Reply> stored) {
+        Iterator<Reply> replies = stored.iterator();
+        ByteBuf out = channel.alloc().ioBuffer();
+        boolean last = false;
+        while (!queue.isEmpty() && (replies.hasNext() || !(queue.getFirst().step() instanceof Step.Stored))) {
+            Queued next = queue.removeFirst();
+            queued -= next.weight();
+            last = next.step() instanceof Step.Last;
+            Reply reply = next.step() instanceof Step.Local local
+                    ? local.reply().get()
+                    : next.step() instanceof Step.Last end ? end.reply() : replies.next();
+            if (reply.size() > REPLY_BYTES) {
+                reply = Reply.error(
+                        "ERR the reply has " + reply.size() + " bytes, and the limit is 16 MiB; ask for fewer keys");
+                last = true;
+                dropRequests();
+            }
+            out.ensureWritable((int) reply.size());
+            reply.parts().forEach(out::writeBytes);
+        }
+        write(out, last);
+    }
+
+    private void write(ByteBuf out, boolean last) {
+        int size = out.capacity();
+        unsent += size;
+        channel.writeAndFlush(out).addListener(written -> {
+            boolean waited = unsent >= UNSENT_BYTES;
+            unsent -= size;
+            if (last) {
+                linger();
+            } else if (waited) {
+                channel.eventLoop().execute(this::proceed);
+            }
+            account();
+        });
+    }
+
+    /** To close while the client is still writing would reset the connection, and lose the last reply. */
+    private void linger() {
+        if (channel.isInputShutdown()) {
+            channel.close();
+        } else {
+            channel.shutdownOutput();
+            channel.eventLoop().schedule(this::abort, LINGER_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+}

@@ -1,0 +1,139 @@
+package dev.earshot.cli.log.resp;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.log.kv.CommandFormat;
+import dev.earshot.cli.log.kv.Reply;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The port for Redis clients. One thread serves all connections, and keeps their memory within a common budget. */
+@SuppressWarnings("FutureReturnValueIgnored") // they end with their channel or thread
+public final class RespServer implements AutoCloseable {
+    private static final int AUTH_SECONDS = 10;
+
+    /** How many connections there may be, and how many bytes of requests and replies they may hold together. */
+    record Budget(int connections, long bytes) {}
+
+    private final EventLoopGroup thread = new NioEventLoopGroup(1, new DefaultThreadFactory("earshot-resp", true));
+    private final Set<Connection> connections = new HashSet<>();
+    private final Service service;
+    private final Access access;
+    private final Budget budget;
+    private final InetSocketAddress address;
+    private CompletableFuture<?> tick = CompletableFuture.completedFuture(null);
+    private long accepted;
+    private long held;
+
+    /** @throws InputException if it cannot listen */
+    public RespServer(Service service, Access access) {
+        this(
+                service,
+                access,
+                new Budget(1024, Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8)));
+    }
+
+    RespServer(Service service, Access access, Budget budget) {
+        this.service = service;
+        this.access = access;
+        this.budget = budget;
+        ChannelFuture bound = new ServerBootstrap()
+                .group(thread)
+                .channel(NioServerSocketChannel.class)
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+                .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childHandler(new ChannelInitializer<SocketChannel>() {
+                    @Override
+                    protected void initChannel(SocketChannel channel) {
+                        accept(channel);
+                    }
+                })
+                .bind(access.address())
+                .awaitUninterruptibly();
+        if (!bound.isSuccess()) {
+            close();
+            throw new InputException("cannot listen on " + NetUtil.toSocketAddressString(access.address()) + ": "
+                    + bound.cause().getMessage() + "; give another --port, or an address of this machine");
+        }
+        address = new InetSocketAddress(
+                access.address().getAddress(),
+                ((InetSocketAddress) bound.channel().localAddress()).getPort());
+        thread.scheduleWithFixedDelay(this::reclaim, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** Where it listens, as {@code host:port}. */
+    public String address() {
+        return NetUtil.toSocketAddressString(address);
+    }
+
+    int port() {
+        return address.getPort();
+    }
+
+    private void accept(SocketChannel channel) {
+        if (connections.size() >= budget.connections()) {
+            // a TLS client could not read the reason without a handshake, which the limit is to save
+            List<byte[]> reason =
+                    Reply.error("ERR max number of clients reached").parts();
+            channel.writeAndFlush(Unpooled.wrappedBuffer(access.tls() == null ? reason.get(0) : new byte[0]))
+                    .addListener(ChannelFutureListener.CLOSE);
+            return;
+        }
+        if (access.tls() != null) {
+            channel.pipeline().addLast(access.tls().newHandler(channel.alloc()));
+        }
+        Client client = new Client(
+                service, access.password() == null ? null : access.password().getBytes(UTF_8), ++accepted);
+        Connection connection = new Connection(channel, service, client, this::grown);
+        connections.add(connection);
+        var deadline = thread.schedule(
+                () -> client.isAuthenticated() ? null : channel.close(), AUTH_SECONDS, TimeUnit.SECONDS);
+        channel.closeFuture().addListener(closed -> {
+            connections.remove(connection);
+            deadline.cancel(false);
+        });
+        connection.start();
+    }
+
+    private void grown(long bytes) {
+        held += bytes;
+        if (bytes > 0 && held > budget.bytes()) {
+            Collections.max(connections, Comparator.comparingLong(Connection::held))
+                    .abort();
+        }
+    }
+
+    /** The time of an idle log stands still, so the leader moves it when a key is due. */
+    void reclaim() {
+        if (tick.isDone()
+                && service.store().usage().firstDeadline() < service.clock().millis()
+                && service.log().status().isLeader()) {
+            tick = service.log().append(CommandFormat.command(List.of()));
+        }
+    }
+
+    /** Closes the port and all connections. */
+    @Override
+    public void close() {
+        thread.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
+    }
+}
