@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
@@ -46,6 +47,11 @@ public record Console(
                 Boolean.getBoolean("earshot.out.terminal") && !dumb && (noColour == null || noColour.isEmpty()),
                 System::nanoTime,
                 new Folders());
+    }
+
+    /** A variable of this JVM's environment. */
+    public static Optional<String> variable(String name) {
+        return Optional.ofNullable(System.getenv(name));
     }
 
     /** As the XDG Base Directory Specification says: a relative path does not count. */

@@ -62,6 +62,19 @@ public final class Folders implements AutoCloseable {
         }
     }
 
+    /**
+     * Waits until no other process has the folder, however that process ends.
+     *
+     * @throws IOException if the file system has no locks
+     */
+    public static void awaitRelease(Path folder) throws IOException {
+        try (FileChannel channel = FileChannel.open(folder.resolve(FILE), StandardOpenOption.READ)) {
+            channel.lock(0, Long.MAX_VALUE, true).release();
+        } catch (NoSuchFileException e) {
+            // it was removed with the lock
+        }
+    }
+
     private static FileChannel open(Path file) throws IOException {
         return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }

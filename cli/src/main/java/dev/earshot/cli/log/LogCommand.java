@@ -8,9 +8,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "log",
         description = "Run a key-value store on the replicated log, and show or change its members.",
-        subcommands = {})
-@SuppressWarnings("NullAway.Init") // picocli sets the fields
+        subcommands = {LocalCommand.class, ServeCommand.class})
 public final class LogCommand {
     @Mixin
-    Help help;
+    Help help = new Help();
 }

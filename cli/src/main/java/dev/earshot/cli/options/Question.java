@@ -74,7 +74,8 @@ public abstract class Question implements Command {
     }
 
     private void print(Console console, Answer answer) {
-        console.out().print(format.write(spec.name(), answer));
+        boolean nested = spec.parent() != null && spec.parent().parent() != null;
+        console.out().print(format.write(nested ? spec.parent().name() + "-" + spec.name() : spec.name(), answer));
         console.out().flush();
         if (interrupted) {
             console.err().println("interrupted; what is told is what was found by then");

@@ -1,0 +1,177 @@
+package dev.earshot.cli.log;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.Folders;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.Interruption;
+import dev.earshot.cli.log.kv.KeyValueStore;
+import dev.earshot.cli.log.resp.Access;
+import dev.earshot.cli.log.resp.RespServer;
+import dev.earshot.cli.log.resp.Service;
+import dev.earshot.cli.options.Command;
+import dev.earshot.cli.options.GroupFileOptions;
+import dev.earshot.cli.options.Help;
+import dev.earshot.cli.report.Exit;
+import dev.earshot.log.LogException;
+import dev.earshot.log.LogHost;
+import dev.earshot.log.Read;
+import dev.earshot.log.ReplicatedLog;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.text.TextFile;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Runs one member of the key-value store. */
+@picocli.CommandLine.Command(
+        name = "serve",
+        description = {
+            "Run one member of a key-value store for Redis clients, until it is told to end.",
+            "A port beyond loopback needs TLS and a password."
+        })
+final class ServeCommand implements Command {
+    /** The line on stdout once the port is open. The group is the port. */
+    static final Pattern READY = Pattern.compile("p\\d+ serves on \\S+:(\\d+)");
+
+    private static final String VARIABLE = "EARSHOT_PASSWORD";
+    private static final int PASSWORD_BYTES = 4096;
+
+    @Mixin
+    GroupFileOptions file = new GroupFileOptions();
+
+    @Parameters(index = "1", paramLabel = "MEMBER", description = "Which one: p0, p1, …")
+    String member = "";
+
+    @Mixin
+    ServiceOptions options = new ServiceOptions();
+
+    @Option(names = "--bind", paramLabel = "ADDRESS", description = "The address of that port (default: 127.0.0.1).")
+    String bind = "127.0.0.1";
+
+    @Option(
+            names = "--tls-certificate",
+            paramLabel = "FILE",
+            description = "The certificate chain of that port, in PEM.")
+    @Nullable
+    Path certificate;
+
+    @Option(names = "--tls-key", paramLabel = "FILE", description = "Its private key, in PEM.")
+    @Nullable
+    Path key;
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "The file with the password for AUTH (default: the variable " + VARIABLE + ", if it is set).")
+    @Nullable
+    Path passwordFile;
+
+    @Option(
+            names = "--part-of",
+            paramLabel = "DIR",
+            description = "End with the earshot log local that runs in this folder.")
+    @Nullable
+    Path partOf;
+
+    @Mixin
+    Help help = new Help();
+
+    @Override
+    public Exit run(Console console) throws InterruptedException {
+        GroupConfig group = file.read(console);
+        Access access = access(console, options.port(group.indexOf(member)));
+        Read reads = options.reads();
+        try (LogHost host = builder(console, group).join(group, member)) {
+            KeyValueStore store = new KeyValueStore();
+            ReplicatedLog<KeyValueStore> log = host.open(KeyValueStore.LOG, store);
+            // a snapshot in progress can keep a second version of every key, and the collector needs room
+            long maxBytes = Runtime.getRuntime().maxMemory() / 4;
+            Service service = new Service(
+                    log, store, reads, Clock.systemUTC(), group.journal().isPresent(), maxBytes);
+            try (RespServer server = new RespServer(service, access)) {
+                console.out().println(member + " serves on " + server.address());
+                if (partOf != null) {
+                    closeAfter(console.resolve(partOf), host, console);
+                }
+                Interruption.serve(
+                        () -> {
+                            leave(host, server);
+                            console.err().println(member + " has left");
+                        },
+                        log.stopped());
+            }
+        } catch (LogException e) {
+            throw new InputException(member + " has stopped: " + e.getMessage(), e);
+        }
+        return Exit.HOLDS;
+    }
+
+    /** The log closes first, so that clients are told of the commands that still wait. */
+    private static void leave(LogHost host, RespServer server) {
+        host.close();
+        server.close();
+    }
+
+    private LogHost.Builder builder(Console console, GroupConfig group) {
+        LogHost.Builder builder = LogHost.builder().notices(console.err()::println);
+        if (group.code().protocol().isPresent()) {
+            builder.protocol(
+                    file.protocol(console, group, group.code().protocol().get()));
+        }
+        if (group.journal().isEmpty()) {
+            builder.inMemory();
+        }
+        return file.insecure.allowed ? builder.insecure() : builder;
+    }
+
+    private Access access(Console console, int port) {
+        if ((certificate == null) != (key == null)) {
+            throw new InputException("TLS needs both --tls-certificate and --tls-key");
+        }
+        return new Access(
+                new InetSocketAddress(bind, port),
+                certificate == null || key == null
+                        ? null
+                        : Access.tls(console.resolve(certificate), console.resolve(key)),
+                password(console));
+    }
+
+    private @Nullable String password(Console console) {
+        String text;
+        try {
+            text = passwordFile == null
+                    ? Console.variable(VARIABLE).orElse(null)
+                    : TextFile.read(console.resolve(passwordFile), PASSWORD_BYTES);
+        } catch (IllegalArgumentException e) {
+            throw new InputException("--password-file: " + e.getMessage(), e);
+        }
+        if (text != null && text.strip().lines().count() != 1) {
+            throw new InputException((passwordFile == null ? VARIABLE : passwordFile)
+                    + (text.isBlank() ? " is empty" : " has several lines") + "; put the password there, on one line");
+        }
+        return text == null ? null : text.strip();
+    }
+
+    private void closeAfter(Path folder, LogHost host, Console console) {
+        Thread waiting = new Thread(
+                () -> {
+                    try {
+                        Folders.awaitRelease(folder);
+                        host.close();
+                    } catch (IOException e) {
+                        console.err()
+                                .println("warning: " + member + " will not notice the end of earshot log local: "
+                                        + e.getMessage());
+                    }
+                },
+                "earshot-part-of");
+        waiting.setDaemon(true);
+        waiting.start();
+    }
+}
