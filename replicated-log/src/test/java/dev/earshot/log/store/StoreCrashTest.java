@@ -121,7 +121,7 @@ class StoreCrashTest {
                     durable = (int) store.synced();
                     if (slot % 4 == 0) {
                         Samples.snapshot(store, "a", slot - 1, 100);
-                        snapshots[0] = slot - 1;
+                        snapshots[0] = slot - 1L;
                     }
                 }
             } catch (IOException | UncheckedIOException e) {
