@@ -1,0 +1,49 @@
+package dev.earshot.benchmarks.log;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+
+/** The systems that are compared. The peers' clusters are built apart, in {@code benchmarks/peers}. */
+enum Library {
+    EARSHOT("Earshot", "log.EarshotCluster"),
+    MICRORAFT("MicroRaft", "peers.MicroRaftCluster"),
+    JGROUPS("jgroups-raft", "peers.JGroupsCluster"),
+    JRAFT("SOFAJRaft", "peers.JRaftCluster");
+
+    final String title;
+    private final String cluster;
+
+    Library(String title, String cluster) {
+        this.title = title;
+        this.cluster = "dev.earshot.benchmarks." + cluster;
+    }
+
+    static Library of(String word) {
+        return valueOf(word.toUpperCase(Locale.ROOT));
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** SOFAJRaft has no transport without sockets. */
+    boolean supports(Setup setup) {
+        return this != JRAFT || setup.tcp();
+    }
+
+    /** A peer sees none of Earshot's libraries, so it runs with the versions that it names itself. */
+    String classPath() {
+        return this == EARSHOT
+                ? System.getProperty("java.class.path")
+                : "benchmarks/target/classes" + File.pathSeparator + System.getProperty("peers.class.path", "");
+    }
+
+    Cluster start(Setup setup, List<Checksum> machines, Path directory) throws ReflectiveOperationException {
+        return Class.forName(cluster)
+                .asSubclass(Cluster.class)
+                .getDeclaredConstructor(Setup.class, List.class, Path.class)
+                .newInstance(setup, machines, directory);
+    }
+}
