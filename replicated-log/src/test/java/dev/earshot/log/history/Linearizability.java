@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a history is linearizable, key by key, with all keys missing at first. This is the search of Wing and
- * Gong, with Lowe's memoisation of the states that it has visited.
+ * Gong, with Lowe's memoisation of the states that it has visited. End a history with a read of each key: it shows what
+ * was lost, and without it the orders of unknown appends are too many to try.
  */
 public final class Linearizability {
     private static final int MOST_STATES = 2_000_000;
@@ -44,21 +45,14 @@ public final class Linearizability {
     }
 
     private final List<Operation> operations;
-    /** On a key that is only appended to, the first read from each position on. Otherwise null throughout. */
-    private final @Nullable Operation[] nextRead;
-
+    private final Foresight foresight;
     private final Set<State> seen = new HashSet<>();
     private final ArrayDeque<State> stack = new ArrayDeque<>();
 
     private Linearizability(List<Operation> operations) {
         this.operations = operations;
         operations.sort(Comparator.comparingLong(Operation::invoked));
-        nextRead = new Operation[operations.size() + 1];
-        if (operations.stream().allMatch(each -> isRead(each) || each.call().kind() == Call.Kind.APPEND)) {
-            for (int i = operations.size() - 1; i >= 0; i--) {
-                nextRead[i] = isRead(operations.get(i)) ? operations.get(i) : nextRead[i + 1];
-            }
-        }
+        foresight = new Foresight(operations);
     }
 
     /**
@@ -133,54 +127,44 @@ public final class Linearizability {
     /** Linearizes an open operation, if that is legal and not pointless. */
     private boolean take(State state, int position) {
         Operation operation = operations.get(state.open[position]);
-        Call.Effect effect = operation.call().on(state.value);
         boolean unknown = operation.outcome() == Outcome.UNKNOWN;
-        if (unknown
-                ? Objects.equals(effect.value(), state.value) || hasOlderTwin(state, position)
-                : !Objects.equals(effect.result(), operation.result())) {
-            return false;
-        }
         // An unknown operation that is overwritten at once might as well not have happened.
-        if ((state.unobserved && operation.call().kind() == Call.Kind.WRITE) || outgrowsRead(state, effect.value())) {
+        if (state.unobserved && operation.call().kind() == Call.Kind.WRITE) {
             return false;
         }
-        int[] open = Arrays.copyOf(state.open, state.open.length - 1);
-        System.arraycopy(state.open, position + 1, open, position, open.length - position);
+        Call.Effect effect = foresight.call(state.open[position]).on(state.value);
+        boolean fits = unknown
+                ? !Objects.equals(effect.value(), state.value)
+                : Objects.equals(effect.result(), operation.result());
+        if (!fits || hasMoreUrgentTwin(state, position)) {
+            return false;
+        }
+        int[] open = without(state.open, position);
+        if (foresight.victim(state.value, effect.value(), open, state.next) != null) {
+            return false;
+        }
         visit(state.next, open, effect.value(), unknown);
         return true;
     }
 
-    /** Equal calls with unknown outcomes are interchangeable once both are invoked. */
-    private boolean hasOlderTwin(State state, int position) {
-        Call call = operations.get(state.open[position]).call();
-        for (int i = 0; i < position; i++) {
-            Operation older = operations.get(state.open[i]);
-            if (older.outcome() == Outcome.UNKNOWN && older.call().equals(call)) {
-                return true;
+    private static int[] without(int[] all, int position) {
+        int[] rest = Arrays.copyOf(all, all.length - 1);
+        System.arraycopy(all, position + 1, rest, position, rest.length - position);
+        return rest;
+    }
+
+    /** Twins are interchangeable once both are invoked, so the one that is due first may as well go first. */
+    private boolean hasMoreUrgentTwin(State state, int position) {
+        int own = state.open[position];
+        for (int other : state.open) {
+            if (foresight.areTwins(own, other)) {
+                int order = Long.compare(due(operations.get(other)), due(operations.get(own)));
+                if (order < 0 || (order == 0 && other < own)) {
+                    return true;
+                }
             }
         }
         return false;
-    }
-
-    /** On a key that is only appended to, a value is a prefix of all that are read later. */
-    private boolean outgrowsRead(State state, @Nullable String value) {
-        if (nextRead[0] == null || value == null) {
-            return false;
-        }
-        for (int each : state.open) {
-            if (isRead(operations.get(each)) && !hasPrefix(operations.get(each), value)) {
-                return true;
-            }
-        }
-        return nextRead[state.next] != null && !hasPrefix(nextRead[state.next], value);
-    }
-
-    private static boolean hasPrefix(Operation read, String prefix) {
-        return read.result() != null && read.result().startsWith(prefix);
-    }
-
-    private static boolean isRead(Operation operation) {
-        return operation.call().kind() == Call.Kind.READ;
     }
 
     private void visit(int from, int[] remaining, @Nullable String value, boolean unobserved) {
@@ -217,12 +201,14 @@ public final class Linearizability {
         StringBuilder text = new StringBuilder("no order of the operations on "
                 + operations.get(0).call().key() + " gets past time " + due + ". The furthest leaves the value "
                 + furthest.value + ", and these:");
-        for (int each : furthest.open) {
-            Operation operation = operations.get(each);
+        for (int i = 0; i < furthest.open.length; i++) {
+            Operation operation = operations.get(furthest.open[i]);
             text.append(due(operation) == due ? "\n* " : "\n  ").append(operation);
-        }
-        if (nextRead[furthest.next] != null) {
-            text.append("\nThe next read is that of ").append(nextRead[furthest.next]);
+            String after = operation.call().on(furthest.value).value();
+            Operation victim = foresight.victim(furthest.value, after, without(furthest.open, i), furthest.next);
+            if (victim != null) {
+                text.append(", which would rule out ").append(victim);
+            }
         }
         return text.toString();
     }

@@ -22,9 +22,8 @@ class LinearizabilityTest {
         history.ok(history.invoke(2, Call.read("x")), "1");
 
         assertThat(Linearizability.violation(history.operations())).contains("""
-                no order of the operations on x gets past time 7. The furthest leaves the value 2, and these:
-                  client 1: write x 3 [4, ?]
-                * client 2: read x [6, 7] -> 1""");
+                no order of the operations on x gets past time 3. The furthest leaves the value 1, and these:
+                * client 0: write x 2 [2, 3] -> null, which would rule out client 2: read x [6, 7] -> 1""");
     }
 
     @Test
@@ -67,6 +66,22 @@ class LinearizabilityTest {
     }
 
     @Test
+    void many_concurrent_writes_do_not_hide_a_stale_read() {
+        for (int i = 0; i < 60; i++) {
+            history.invoke(i, Call.write("x", "v" + i));
+        }
+        history.ok(history.invoke(60, Call.read("x")), "v7");
+        for (int i = 0; i < 60; i++) {
+            history.ok(i, null);
+        }
+        history.ok(history.invoke(60, Call.read("x")), "v3");
+        assertThat(Linearizability.violation(history.operations())).isEmpty();
+
+        history.ok(history.invoke(60, Call.read("x")), "v7");
+        assertThat(Linearizability.violation(history.operations())).isPresent();
+    }
+
+    @Test
     void the_search_agrees_with_trying_all_orders() {
         compare(3_000);
     }
@@ -94,11 +109,13 @@ class LinearizabilityTest {
     private static List<Operation> random(SplittableRandom random) {
         List<Operation> operations = new ArrayList<>();
         Map<String, String> values = new HashMap<>();
-        boolean appendsOnly = random.nextInt(4) == 0;
+        int[] kinds = List.of(new int[] {0, 1}, new int[] {1, 2, 3}, new int[] {1, 2, 3}, new int[] {0, 1, 2, 3, 4, 5})
+                .get(random.nextInt(4));
+        int digits = random.nextBoolean() ? 3 : 9;
         for (int i = random.nextInt(3, 9); i > 0; i--) {
             String key = random.nextInt(8) == 0 ? "y" : "x";
-            String digit = Integer.toString(random.nextInt(3));
-            Call call = switch (random.nextInt(appendsOnly ? 2 : 6)) {
+            String digit = Integer.toString(random.nextInt(digits));
+            Call call = switch (kinds[random.nextInt(kinds.length)]) {
                 case 0 -> Call.append(key, digit);
                 case 2 -> Call.write(key, random.nextInt(4) == 0 ? null : digit);
                 case 3 -> Call.compareAndSet(key, random.nextBoolean() ? values.get(key) : "1", digit);

@@ -1,0 +1,39 @@
+package dev.earshot.log.simulation;
+
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.protocols.consensus.LastVoting;
+import dev.earshot.protocols.consensus.OneThirdRule;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The protocols that decide the slots of a run. */
+public enum Algorithm {
+    SLOT_PAXOS(SlotProtocol::standard),
+    LAST_VOTING(() -> SlotProtocol.of(Protocol.of(LastVoting<Batch>::new))),
+    ONE_THIRD_RULE(() -> SlotProtocol.of(Protocol.of(OneThirdRule<Batch>::new)));
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Supplier<SlotProtocol> maker;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private @Nullable SlotProtocol protocol;
+
+    Algorithm(Supplier<SlotProtocol> maker) {
+        this.maker = maker;
+    }
+
+    /** The protocol, which is read once. */
+    public synchronized SlotProtocol protocol() {
+        if (protocol == null) {
+            protocol = maker.get();
+        }
+        return protocol;
+    }
+
+    /** Whether so many of n voters can decide. */
+    boolean isQuorum(int count, int n) {
+        return this == ONE_THIRD_RULE ? 3 * count > 2 * n : 2 * count > n;
+    }
+}

@@ -1,0 +1,28 @@
+package dev.earshot.log.simulation;
+
+/** What a run can violate. */
+public enum Check {
+    /** All members commit the same value in a slot. */
+    AGREEMENT,
+    /** All members pass through the same states, and no answer or index contradicts them. */
+    EQUAL_STATES,
+    /** A command is applied at most once. */
+    AT_MOST_ONCE,
+    /** Commands are applied in the order in which their client sent them. */
+    SESSION_ORDER,
+    LINEARIZABILITY,
+    /** In the end each member has each acknowledged command. */
+    DURABILITY,
+    /** A log is founded once. */
+    ONE_FOUNDING,
+    /** Nothing throws, stops or fails to open without a cause, and each request completes once. */
+    NO_FAILURE,
+    /** After healing, each member answers and catches up. No host spins. */
+    PROGRESS,
+    /** An idle log sends nothing. */
+    SILENCE,
+    /** One paused member or one one-way partition changes the leader at most once. */
+    STABLE_LEADER,
+    /** Commands complete within two timeouts after the leader's crash. */
+    FAILOVER
+}

@@ -1,0 +1,137 @@
+package dev.earshot.log.simulation;
+
+import dev.earshot.log.message.Frame;
+import dev.earshot.log.message.Message;
+import dev.earshot.log.message.Packet;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** The network between the machines. It keeps frames in order and loses none, unless a fault says otherwise. */
+final class Links {
+    private final World world;
+    private final boolean[][] cut;
+    private final long[][] lastArrival;
+    private final List<Runnable> held = new ArrayList<>();
+    private final Set<Fault> noise = EnumSet.noneOf(Fault.class);
+    private final int odds;
+    /** Whether a cut link delivers its frames when it is mended, as TCP does after a short outage. */
+    private final boolean holds;
+
+    private long lastPacket;
+    private String lastSender = "";
+    private List<Packet> lastPackets = List.of();
+
+    Links(World world) {
+        this.world = world;
+        int n = world.machines.size();
+        cut = new boolean[n][n];
+        lastArrival = new long[n][n];
+        odds = world.anyOf(List.of(4, 10, 10, 40));
+        holds = world.oneIn(3);
+    }
+
+    void beginNoise() {
+        noise.addAll(world.scenario.faults());
+    }
+
+    void endNoise() {
+        noise.clear();
+    }
+
+    void cut(Machine from, Machine to) {
+        world.trace("", () -> "cut " + from + " -> " + to);
+        cut[from.number][to.number] = true;
+    }
+
+    void mend() {
+        world.trace("", () -> "all links work");
+        for (boolean[] row : cut) {
+            Arrays.fill(row, false);
+        }
+        List<Runnable> late = List.copyOf(held);
+        held.clear();
+        late.forEach(Runnable::run);
+    }
+
+    /** The time since the last packet between two members of its log. */
+    long silence() {
+        return world.time.now() - lastPacket;
+    }
+
+    String lastWords() {
+        return lastSender + ": " + Wording.of(lastPackets);
+    }
+
+    void send(Machine from, Machine to, Frame frame) {
+        if (!frame.packets().isEmpty()) {
+            inspect(from, to, frame);
+        }
+        if (cut[from.number][to.number]) {
+            world.count(Event.FRAME_CUT_OFF);
+            if (holds) {
+                held.add(() -> carry(from, to, frame));
+            }
+        } else if (strikes(Fault.LOSS)) {
+            world.count(Event.FRAME_LOST);
+        } else {
+            carry(from, to, frame);
+            if (strikes(Fault.DUPLICATION)) {
+                world.count(Event.FRAME_DUPLICATED);
+                world.time.after(world.between(Scenario.MILLI, 2 * Scenario.TIMEOUT), () -> deliver(from, to, frame));
+            }
+        }
+    }
+
+    private void carry(Machine from, Machine to, Frame frame) {
+        long now = world.time.now();
+        long delay = world.about(world.scenario.latency());
+        if (strikes(Fault.LONG_DELAY) && world.oneIn(4)) {
+            delay += world.between(10 * Scenario.MILLI, 3 * Scenario.TIMEOUT);
+        }
+        if (!noise.contains(Fault.REORDERING)) {
+            delay = Math.max(delay, lastArrival[from.number][to.number] - now);
+        } else if (world.oneIn(odds)) {
+            delay += world.between(Scenario.MILLI, Scenario.TIMEOUT / 4);
+        }
+        if (now + delay < lastArrival[from.number][to.number]) {
+            world.count(Event.FRAME_OVERTAKEN);
+        } else {
+            lastArrival[from.number][to.number] = now + delay;
+        }
+        world.time.after(delay, () -> deliver(from, to, frame));
+    }
+
+    private static void deliver(Machine from, Machine to, Frame frame) {
+        Member member = to.member();
+        if (member != null) {
+            member.receive(from.name, frame);
+        }
+    }
+
+    private boolean strikes(Fault fault) {
+        return noise.contains(fault) && world.oneIn(odds);
+    }
+
+    private void inspect(Machine from, Machine to, Frame frame) {
+        world.trace(from.name, () -> "-> " + to + " " + Wording.of(frame.packets()));
+        for (Packet packet : frame.packets()) {
+            Ledger ledger = world.ledger(packet.log());
+            ledger.founded(from.name, packet.lineage());
+            if (!ledger.outsiders.contains(from) && !ledger.outsiders.contains(to)) {
+                lastPacket = world.time.now();
+                lastSender = from.name;
+                lastPackets = frame.packets();
+            }
+            for (Message message : packet.messages()) {
+                if (message instanceof Message.Piece piece && piece.offset() > 0) {
+                    world.count(Event.SNAPSHOT_IN_PIECES);
+                } else if (message instanceof Message.Said said && said.round() >= 4) {
+                    world.count(Event.LATER_PHASE);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,214 @@
+package dev.earshot.log.simulation;
+
+import dev.earshot.log.data.Change;
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.data.Limits;
+import dev.earshot.log.replica.Replica;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Strikes with the faults of the scenario at random times, and heals them in the end. */
+final class Nemesis {
+    /** These act throughout, or at the start. */
+    private static final Set<Fault> STANDING = EnumSet.of(
+            Fault.LOSS,
+            Fault.DUPLICATION,
+            Fault.REORDERING,
+            Fault.LONG_DELAY,
+            Fault.DRIFT,
+            Fault.ROUGH_FOUNDING,
+            Fault.SECOND_FOUNDING);
+
+    private final World world;
+    private final Workload workload;
+    private final List<Fault> strikes;
+    private int partitions;
+    private boolean healed;
+
+    Nemesis(World world, Workload workload) {
+        this.world = world;
+        this.workload = workload;
+        this.strikes = world.scenario.faults().stream()
+                .filter(fault -> !STANDING.contains(fault))
+                .toList();
+    }
+
+    void begin(long duration) {
+        world.links.beginNoise();
+        if (strikes.isEmpty()) {
+            return;
+        }
+        for (long at = 0; at < duration; at += Scenario.TIMEOUT / 4) {
+            world.time.after(at, () -> world.operators.forEach(Operator::settle));
+        }
+        if (world.scenario.has(Fault.ROUGH_FOUNDING)) {
+            world.time.after(world.random.nextLong(4 * world.scenario.latency()), this::strike);
+        }
+        for (long i = world.random.nextInt(1, 4) * duration / Scenario.TIMEOUT; i > 0; i--) {
+            world.time.after(world.random.nextLong(duration), this::strikeUnderLoad);
+        }
+    }
+
+    void heal() {
+        world.trace("", () -> "healing");
+        healed = true;
+        world.links.endNoise();
+        world.links.mend();
+        for (Machine machine : world.machines) {
+            machine.heal();
+            if (!world.oneIn(4) && isSuperfluous(machine)) {
+                machine.retire();
+            }
+        }
+    }
+
+    /** A fault matters most while something is under way, such as the answer to another fault. */
+    private void strikeUnderLoad() {
+        workload.burst();
+        world.time.after(world.between(Scenario.MILLI / 20, Scenario.TIMEOUT / 8), this::strike);
+    }
+
+    private void strike() {
+        if (healed) {
+            return;
+        }
+        Machine target = world.oneIn(2) ? world.anyOf(world.operators).leader() : world.anyOf(world.machines);
+        long duration =
+                world.oneIn(3) ? world.between(Scenario.MILLI, Scenario.TIMEOUT) : world.about(2 * Scenario.TIMEOUT);
+        if (world.oneIn(3)) {
+            workload.watch(target, duration);
+        }
+        strike(world.anyOf(strikes), target, duration);
+        if (world.oneIn(5)) {
+            world.time.after(world.between(Scenario.MILLI / 20, Scenario.TIMEOUT / 8), this::strike);
+        }
+    }
+
+    private void strike(Fault fault, Machine target, long duration) {
+        Member member = target.member();
+        switch (fault) {
+            case PARTITION, ONE_WAY_PARTITION, PARTIAL_PARTITION -> partition(fault, target, duration);
+            case CRASH -> crash(target);
+            case CRASH_OF_ALL -> crashAll();
+            case CRASH_AFTER_SEND -> {
+                if (member != null && world.scenario.durable()) {
+                    member.crashAfterSends(world.random.nextInt(1, 6));
+                    workload.write(member, world.anyOf(world.ledgers), ok -> {});
+                }
+            }
+            case SHUTDOWN -> {
+                if (member != null && world.scenario.durable()) {
+                    member.shutDown();
+                }
+            }
+            case PAUSE -> {
+                if (member != null) {
+                    member.pause(duration);
+                }
+            }
+            case WALL_CLOCK_JUMP -> {
+                world.count(Event.WALL_CLOCK_JUMP);
+                target.wallClock += world.between(1, 100_000_000) * (world.oneIn(2) ? 1 : -1);
+            }
+            case FAILED_DISK -> target.failDisk();
+            case STALLED_DISK -> target.stallDisk(duration);
+            case BIT_FLIP, LOST_DISK -> loseDisk(fault, target, duration);
+            case MEMBERSHIP -> changeMembers(world.oneIn(3) ? target : world.anyOf(world.machines));
+            case HANDOVER -> world.anyOf(world.operators).change(Change.Kind.LEAD, world.anyOf(world.machines));
+            case SESSION_FLOOD -> flood(member);
+            default -> throw new IllegalArgumentException(fault + " does not strike");
+        }
+    }
+
+    void partition(Fault fault, Machine target, long duration) {
+        int side = world.oneIn(2) ? 1 << target.number : world.random.nextInt();
+        boolean deaf = world.oneIn(2);
+        for (Machine from : world.machines) {
+            for (Machine to : world.machines) {
+                boolean cut = switch (fault) {
+                    case PARTITION -> (side >> from.number & 1) != (side >> to.number & 1);
+                    case ONE_WAY_PARTITION -> target.equals(deaf ? to : from);
+                    default -> world.oneIn(3);
+                };
+                if (cut && !from.equals(to)) {
+                    world.links.cut(from, to);
+                }
+            }
+        }
+        int number = ++partitions;
+        world.time.after(duration, () -> {
+            if (number == partitions || world.oneIn(2)) {
+                world.links.mend();
+            }
+        });
+    }
+
+    private void crash(Machine machine) {
+        if (world.scenario.durable() || canSpareDiskOf(machine)) {
+            machine.crash();
+            machine.startLater();
+        }
+    }
+
+    private void crashAll() {
+        if (world.scenario.durable()) {
+            world.count(Event.CRASH_OF_ALL);
+            world.machines.forEach(this::crash);
+        }
+    }
+
+    private void loseDisk(Fault fault, Machine machine, long duration) {
+        if (!canSpareDiskOf(machine)) {
+            return;
+        }
+        if (fault == Fault.BIT_FLIP && world.scenario.durable()) {
+            machine.flipBit(duration / 4);
+        } else {
+            machine.replaceDisk();
+            machine.startLater();
+        }
+    }
+
+    private boolean canSpareDiskOf(Machine machine) {
+        return world.operators.stream().allMatch(operator -> operator.canSpareDiskOf(machine));
+    }
+
+    private boolean isSuperfluous(Machine machine) {
+        return world.operators.stream().noneMatch(operator -> operator.needs(machine));
+    }
+
+    private void changeMembers(Machine machine) {
+        if (world.operators.stream().anyMatch(operator -> operator.seats().isEmpty())) {
+            return;
+        }
+        boolean needed = !isSuperfluous(machine);
+        if (!needed && machine.inService && world.oneIn(2)) {
+            machine.retire();
+            return;
+        }
+        Change.Kind kind = world.anyOf(
+                needed
+                        ? List.of(Change.Kind.REMOVE, Change.Kind.REMOVE, Change.Kind.LEARNER, Change.Kind.VOTER)
+                        : List.of(Change.Kind.VOTER, Change.Kind.VOTER, Change.Kind.LEARNER));
+        if (!machine.inService) {
+            machine.inService = true;
+            world.time.after(world.oneIn(4) ? world.about(Scenario.TIMEOUT) : 0, machine::start);
+        }
+        world.operators.forEach(operator -> operator.change(kind, machine));
+    }
+
+    private void flood(@Nullable Member member) {
+        if (member != null) {
+            member.run(() -> {
+                Replica replica = member.replica(world.anyOf(world.ledgers));
+                long commit = Math.max(0, replica.position().slot());
+                for (int i = 0; i < Limits.SESSIONS; i++) {
+                    long session = world.random.nextLong();
+                    replica.relay(Chunk.of(session, commit, 1, 0, Chunk.Kind.BARRIER, new byte[1][0]), answers -> {});
+                }
+            });
+        }
+    }
+}
