@@ -150,7 +150,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
 
         @Override
         public byte[] apply(byte[] command) {
-            return Objects.requireNonNull(machine.apply(command), "apply returned null; return an empty array");
+            return machine.apply(command);
         }
 
         @Override

@@ -11,7 +11,7 @@ import java.io.OutputStream;
  * from any method but {@link #query} stops the log at this member, so answer a bad command with an error of your own.
  */
 public interface StateMachine {
-    /** Applies a command and returns its answer, which is not null. Neither array may be changed afterwards. */
+    /** Applies a command and returns its answer. Neither array may be changed afterwards. */
     byte[] apply(byte[] command);
 
     /** Captures the state. It should be quick: the log waits for it, but not for {@link Snapshot#writeTo}. */

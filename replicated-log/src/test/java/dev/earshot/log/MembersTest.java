@@ -11,8 +11,12 @@ import static dev.earshot.log.Logs.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.log.LogException.Reason;
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Chunk;
+import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.protocols.consensus.OneThirdRule;
+import dev.earshot.specs.PidSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -178,25 +182,41 @@ class MembersTest {
     }
 
     @Test
-    void a_throwable_that_nothing_expects_stops_the_host_which_says_why() {
+    void a_failure_within_a_step_stops_the_host_which_says_why() {
         List<String> notices = new CopyOnWriteArrayList<>();
-        try (LocalGroup group = quick().notices(notices::add).local(3)) {
+        LogHost.Builder builder = Internals.observe(quick().notices(notices::add), FullDisk::new);
+        try (LocalGroup group = builder.local(3)) {
             List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
-            append(logs.get(0), "a");
+            String why = "p2 has stopped: the disk is full";
 
-            group.host(2)
-                    .shell
-                    .background(
-                            () -> {
-                                throw new UncheckedIOException("the disk is full", new IOException());
-                            },
-                            () -> {});
+            assertThat(failure(logs.get(2).append(bytes("a"))))
+                    .hasMessage(why)
+                    .matches(LogException::mayHaveBeenApplied);
+            assertThat(failure(group.host(2).stopped())).hasMessage(why).hasRootCauseInstanceOf(IOException.class);
+            assertThat(failure(logs.get(2).stopped())).hasMessage(why);
+            assertThat(failure(logs.get(2).append(bytes("b")))).hasMessage(why).matches(it -> !it.mayHaveBeenApplied());
+            assertThat(notices).contains(why);
+            append(logs.get(1), "c");
+            assertThat(text(logs.get(0))).isEqualTo("ac");
+        }
+    }
 
-            assertThat(failure(group.host(2).stopped())).hasMessage("p2 has stopped: the disk is full");
-            assertThat(failure(logs.get(2).stopped())).hasMessage("p2 has stopped: the disk is full");
-            assertThat(failure(logs.get(2).append(bytes("b")))).hasMessage("p2 has stopped: the disk is full");
-            assertThat(notices).contains("p2 has stopped: the disk is full");
-            assertThat(append(logs.get(1), "c")).isEqualTo(2);
+    /** Throws as a store would, when p2 is about to apply its own command. */
+    private record FullDisk(String member) implements SlotObserver {
+        @Override
+        public void started(String log, long slot, int n, int process, Object input) {}
+
+        @Override
+        public void resumed(String log, long slot, int process, int round) {}
+
+        @Override
+        public void closed(String log, long slot, int process, int round, PidSet heard, Object[] state) {}
+
+        @Override
+        public void committed(String log, long slot, Batch value, boolean own) {
+            if (member.equals("p2") && value.parts().stream().anyMatch(Chunk.class::isInstance)) {
+                throw new UncheckedIOException("the disk is full", new IOException());
+            }
         }
     }
 }

@@ -27,7 +27,7 @@ public record Setup(
         BiFunction<String, @Nullable Throwable, RuntimeException> failure) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.earshot.log");
 
-    /** What a store is stamped with. Its n is fixed, as the members change. */
+    /** What a store is stamped with. The arguments are stored, and must never change. */
     Identity identity() {
         return Identity.of("log", 3, 1, protocol.protocol(), String.class);
     }

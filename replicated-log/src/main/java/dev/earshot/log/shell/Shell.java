@@ -376,6 +376,7 @@ public final class Shell implements Ports, Network.Listener {
         wake();
     }
 
+    @Override
     public @Nullable Replica replica(String log) {
         return logs.containsKey(log) ? host.replica(log) : null;
     }
