@@ -8,6 +8,7 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Selects the guesses that close open obligations and are proved to be invariants. Every proof gets only a glance. */
+/** Selects the guesses that close open obligations and are proved to be invariants. Every proof gets only short attempts. */
 final class Selection {
     private final TransitionSystem system;
     private final Prover prover;
@@ -134,10 +135,24 @@ final class Selection {
         claims.forEach((claim, own) -> {
             if (!obligations.stream()
                     .filter(each -> each.claim().equals(claim.name()))
-                    .allMatch(each -> isProved(each.alternatives().get(0)))) {
+                    .map(each -> each.alternatives().get(0))
+                    .allMatch(each -> isProved(each) || (countsForEachMessage(each) && isProvedSoon(each)))) {
                 unproved.addAll(own);
             }
         });
         return unproved;
+    }
+
+    /** A glance loses its way in such a round, even towards a bound that holds on every branch. */
+    private static boolean countsForEachMessage(Sequent sequent) {
+        Predicate<Term> isOfTwo = part -> part instanceof Bind count
+                && count.is(Binder.COUNT)
+                && count.free().stream().filter(it -> it.sort() == Sort.PID).count() > 1;
+        return sequent.hypotheses().stream().anyMatch(each -> Rewriting.contains(each.formula(), isOfTwo));
+    }
+
+    private boolean isProvedSoon(Sequent sequent) {
+        return prover.prove(prover.searched(List.of(sequent), 1).get(0), Prover.Patience.GLANCE)
+                instanceof Outcome.Proved;
     }
 }
