@@ -4,6 +4,7 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.quorums.Rule;
 import java.util.List;
 
 /**
@@ -33,6 +34,10 @@ public record Clause(String origin, List<Var> variables, Term matrix, List<List<
     /** A clause of weight 1. */
     public Clause(String origin, List<Var> variables, Term matrix, List<List<Term>> patterns) {
         this(origin, variables, matrix, patterns, 1);
+    }
+
+    static Clause of(Rule rule) {
+        return new Clause(rule.name(), rule.variables(), rule.matrix(), rule.patterns());
     }
 
     /** The clause as a formula. */

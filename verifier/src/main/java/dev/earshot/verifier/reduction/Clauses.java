@@ -14,6 +14,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.quorums.Focus;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,6 +32,7 @@ public final class Clauses {
     private final List<Clause> clauses = new ArrayList<>();
     private final Tier tier;
     private final Sets sets;
+    private final Focus focus = new Focus(Sets.CARD);
     private boolean isGoal;
     private int skolems;
     private int proxies;
@@ -50,7 +52,12 @@ public final class Clauses {
         result.isGoal = true;
         result.add("not " + goal.label(), NormalForm.of(Terms.not(goal.formula())));
         List<Clause> all = new ArrayList<>(result.clauses);
-        all.addAll(result.sets.axioms());
+        if (tier == Tier.QUORUMS) {
+            all.addAll(result.sets.quorums(leaf.formulas()));
+            result.focus.marks().forEach(mark -> all.add(Clause.of(mark)));
+        } else {
+            all.addAll(result.sets.axioms());
+        }
         if (tier.looksFurther()) {
             all.addAll(Extremes.of(all, goal.formula()));
         }
@@ -157,7 +164,9 @@ public final class Clauses {
     private void clause(String origin, Term matrix) {
         Term plain = sets.withoutCounts(matrix);
         List<Var> variables = List.copyOf(plain.free());
-        List<List<Term>> patterns = new ArrayList<>(Triggers.of(variables, plain, isGoal, sets.makers(plain)));
+        Focus.Usual usual = marked -> Triggers.of(variables, plain, isGoal, marked);
+        List<List<Term>> patterns = new ArrayList<>(
+                tier == Tier.QUORUMS ? focus.patterns(plain, usual) : usual.patterns(sets.makers(plain)));
         if (tier.looksFurther()) {
             patterns.addAll(Triggers.ofProxy(variables, plain));
         }

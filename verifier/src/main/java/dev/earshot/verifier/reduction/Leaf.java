@@ -3,8 +3,10 @@ package dev.earshot.verifier.reduction;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A sequent small enough for one call of the solver.
@@ -33,6 +35,13 @@ public record Leaf(List<String> path, Sequent sequent, Senders senders) implemen
             text.append("\n  ").append(step);
         }
         return text.append("\n  to show: ").append(sequent.goal().formula()).toString();
+    }
+
+    /** Those of the hypotheses, and the goal. */
+    List<Term> formulas() {
+        return Stream.concat(hypotheses().stream(), Stream.of(sequent.goal()))
+                .map(Labelled::formula)
+                .toList();
     }
 
     /** The hypotheses. */

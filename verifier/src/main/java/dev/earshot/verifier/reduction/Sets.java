@@ -11,6 +11,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.quorums.Quorums;
+import dev.earshot.verifier.reduction.quorums.Rule;
 import dev.earshot.verifier.reduction.senders.Bound;
 import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.ArrayList;
@@ -36,9 +38,15 @@ final class Sets {
     /** Up to which number of members they are told apart one by one. */
     private static final int FEW = 2;
 
+    /** On how many truth values that are the same for all members a count is split. */
+    private static final int CASES = 3;
+
     private final Tier tier;
     private final Template.Holes holes = new Template.Holes();
     private final Map<Term, Function> sets = new LinkedHashMap<>();
+    /** By skeleton, its set, with the holes for arguments. */
+    private final Map<Term, Term> made = new LinkedHashMap<>();
+
     private final List<Clause> definitions = new ArrayList<>();
     /** The sets that are compared with a small number, and with which. */
     private final Set<List<Object>> few = new HashSet<>();
@@ -70,13 +78,35 @@ final class Sets {
                 known = Terms.rebuild(apply.symbol(), arguments);
                 few(known);
             } else if (term instanceof Bind bind) {
-                known = Terms.apply(CARD, set(withoutCounts(bind.body(), done), bind.variable()));
+                known = counted(withoutCounts(bind.body(), done), bind.variable(), tier == Tier.QUORUMS ? CASES : 0);
             } else {
                 known = term;
             }
             done.put(term, known);
         }
         return known;
+    }
+
+    /** Split into cases, "equals this option" gives the same sets as "is empty" and "holds this value". */
+    private Term counted(Term body, Var element, int cases) {
+        if (cases == 0) {
+            return Terms.apply(CARD, set(body, element));
+        }
+        return new Template(body, element, holes)
+                .arguments().stream()
+                        .filter(it -> it.sort() == Sort.BOOL)
+                        .findFirst()
+                        .map(test -> Terms.ite(
+                                test,
+                                counted(
+                                        Rewriting.rewrite(body, it -> it == test ? Literal.TRUE : it),
+                                        element,
+                                        cases - 1),
+                                counted(
+                                        Rewriting.rewrite(body, it -> it == test ? Literal.FALSE : it),
+                                        element,
+                                        cases - 1)))
+                        .orElseGet(() -> counted(body, element, 0));
     }
 
     /**
@@ -161,6 +191,27 @@ final class Sets {
         return all;
     }
 
+    /** What {@link Tier#QUORUMS} knows of sets in the place of {@link #axioms}, for a proof about these formulas. */
+    List<Clause> quorums(List<Term> formulas) {
+        Quorums quorums = new Quorums(CARD, IN, set(senders.lies(holes.element, formulas), holes.element));
+        List<Rule> rules = new ArrayList<>(quorums.axioms());
+        made.forEach((skeleton, part) -> Senders.heard(skeleton, holes.element)
+                .filter(heard -> !heard.equals(skeleton))
+                .ifPresent(heard -> {
+                    if (((Apply) heard).argument(0) instanceof Var receiver
+                            && part.free().contains(receiver)) {
+                        rules.add(quorums.forOtherReceivers(part, receiver));
+                    }
+                    // the size of the mailbox helps only if something is said of it
+                    if (sets.containsKey(new Template(heard, holes.element, holes).skeleton())) {
+                        rules.add(quorums.inMailbox(part, set(heard, holes.element)));
+                    }
+                }));
+        List<Clause> all = new ArrayList<>(definitions);
+        rules.forEach(rule -> all.add(Clause.of(rule)));
+        return all;
+    }
+
     private Term set(Term body, Var element) {
         Template template = new Template(body, element, holes);
         Function set = sets.get(template.skeleton());
@@ -178,11 +229,15 @@ final class Sets {
 
     private void define(Function set, List<Var> parameters, Term skeleton) {
         Term made = Terms.apply(set, List.copyOf(parameters));
+        this.made.put(skeleton, made);
         Term in = Terms.apply(IN, holes.element, made);
         Set<List<Term>> patterns = new LinkedHashSet<>();
         patterns.add(List.of(in));
         Rewriting.visit(skeleton, part -> {
-            if (part instanceof Apply apply && apply.free().contains(holes.element) && Triggers.isPattern(apply)) {
+            if (tier != Tier.QUORUMS
+                    && part instanceof Apply apply
+                    && apply.free().contains(holes.element)
+                    && Triggers.isPattern(apply)) {
                 patterns.add(parameters.isEmpty() ? List.of(apply) : List.of(apply, made));
             }
         });

@@ -17,6 +17,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.distinct.Lemmas;
 import dev.earshot.verifier.reduction.distinct.ValueCounts;
+import dev.earshot.verifier.reduction.quorums.Picks;
 import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +84,11 @@ public final class Splitting {
             start = splitting.assume(start, hypothesis.label(), NormalForm.of(hypothesis.formula()));
         }
         return splitting.goal(start, new Labelled(plain.goal().label(), goal));
+    }
+
+    /** The plain sequent in the form that the tier is to take apart. */
+    public static Sequent prepared(Sequent plain, Tier tier) {
+        return tier == Tier.QUORUMS ? Picks.inserted(plain, new Naming.Alpha()::canonical) : plain;
     }
 
     /** One hypothesis for each conjunct, below universal quantifiers too. */

@@ -20,7 +20,9 @@ public enum Tier {
     /** Counts of messages are bounded by sets of senders, and only these are compared: for thresholds. */
     SENDERS(Feature.BY_SENDERS, Feature.FURTHER),
     /** As {@link #SENDERS}, but a set after the round is compared only with the same set before it. */
-    NARROW(Feature.BY_SENDERS);
+    NARROW(Feature.BY_SENDERS),
+    /** Only the sets of the processes at hand are compared, each by its honest members and by its liars. */
+    QUORUMS;
 
     private enum Feature {
         PARTS,

@@ -94,7 +94,7 @@ final class GuidedSolver {
      */
     String script(Leaf leaf, Tier tier) {
         List<String> options = new ArrayList<>(List.of(":auto_config false", ":smt.mbqi false"));
-        if (tier == Tier.EAGER) {
+        if (isEager(tier)) {
             options.add(":smt.qi.max_multi_patterns " + ALL_PATTERNS);
         }
         return ScriptWriter.quantified(title(leaf), Clauses.of(leaf, tier), "with the prover's patterns", options)
@@ -149,6 +149,10 @@ final class GuidedSolver {
         }
     }
 
+    private static boolean isEager(Tier tier) {
+        return tier == Tier.EAGER || tier == Tier.QUORUMS;
+    }
+
     private static String title(Leaf leaf) {
         return leaf.sequent().name() + "\n" + leaf.readable();
     }
@@ -176,7 +180,7 @@ final class GuidedSolver {
         if (guidance.oldestFirst()) {
             params.add("case_split", BY_GENERATION);
         }
-        if (guidance.tier() == Tier.EAGER) {
+        if (isEager(guidance.tier())) {
             params.add("qi.max_multi_patterns", ALL_PATTERNS);
         }
         return params;

@@ -81,7 +81,8 @@ final class ProofSearch {
         for (Settings.Attempt attempt : settings.attempts()) {
             if (attempt.tier() == strategy.tier()) {
                 Run run = new Run(attempt, strategy.stage().isShort());
-                if (run.proves(plain.computeIfAbsent(sequent, it -> new Flattening(it).plain()), strategy.cases())) {
+                Sequent flat = plain.computeIfAbsent(sequent, it -> new Flattening(it).plain());
+                if (run.proves(Splitting.prepared(flat, strategy.tier()), strategy.cases())) {
                     steps = run.steps;
                     return true;
                 }

@@ -318,10 +318,16 @@ class SetAxiomsTest {
         Map<Function, Clause> members = new HashMap<>();
         for (Clause clause : clauses) {
             if (clause.origin().startsWith("members")) {
-                members.put(set(((Apply) clause.matrix()).argument(0)), clause);
+                members.put(set(membership(clause)), clause);
             }
         }
         return members;
+    }
+
+    /** The definition of a set of all processes, or of none, is no equation. */
+    private static Apply membership(Clause definition) {
+        Apply matrix = (Apply) definition.matrix();
+        return matrix.is(Sets.IN) ? matrix : (Apply) matrix.argument(0);
     }
 
     private static Function set(Term membership) {
@@ -343,7 +349,10 @@ class SetAxiomsTest {
 
     private static Term member(Term process, Apply set, Map<Function, Clause> members) {
         Clause clause = members.get((Function) set.symbol());
-        Apply membership = (Apply) ((Apply) clause.matrix()).argument(0);
+        Apply membership = membership(clause);
+        if (clause.matrix().equals(membership) || clause.matrix().equals(Terms.not(membership))) {
+            return Literal.of(clause.matrix().equals(membership));
+        }
         Map<Var, Term> values = new HashMap<>();
         values.put((Var) membership.argument(0), process);
         Apply general = (Apply) membership.argument(1);

@@ -81,6 +81,30 @@ public final class Senders {
         return new Senders(List.of(), UnaryOperator.identity());
     }
 
+    /**
+     * A guess at the condition under which the process lies: by the assumptions, or else by a test of positions in these
+     * formulas. It is false if nothing suggests liars.
+     */
+    public Term lies(Var sender, List<Term> formulas) {
+        List<Term> guesses = new ArrayList<>();
+        honest.forEach(each -> guesses.add(Terms.not(Rewriting.substitute(each, process, sender))));
+        for (Term formula : formulas) {
+            Rewriting.visit(formula, part -> {
+                if (part instanceof Apply test
+                        && (test.is(Operator.LT) || test.is(Operator.LE))
+                        && test.free().size() == 1
+                        && test.free().iterator().next().sort() == Sort.PID
+                        && isOfPosition(test)
+                        && !Rewriting.contains(test, Bind.class::isInstance)) {
+                    Term ofSender =
+                            Rewriting.substitute(test, test.free().iterator().next(), sender);
+                    guesses.add(test.argument(0).free().isEmpty() ? Terms.not(ofSender) : ofSender);
+                }
+            });
+        }
+        return guesses.isEmpty() ? Literal.FALSE : guesses.get(0);
+    }
+
     private void equation(Term part) {
         if (part instanceof Apply equation && equation.is(Operator.EQ)) {
             equation(equation.argument(0), equation.argument(1));

@@ -1,0 +1,189 @@
+package dev.earshot.verifier.reduction.quorums;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Parameter;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.heardof.ValueFaults;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.smt.Effort;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.transition.StatedClaim;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Each kind of argument is proved by this tier alone, and not where one process fewer makes it false. */
+@Tag("slow")
+class QuorumProofsTest {
+    private final Prover prover = new Prover(new Settings(
+            List.of(new Settings.Attempt(Tier.QUORUMS, new Effort(5_000_000, 5_000_000), 0)), Effort.USUAL, 1, 1, 1));
+
+    /** Takes an offer that more than f repeat, and makes it its own if it has none. */
+    static final class Relay extends RoundProcess<Optional<Integer>, Integer> {
+        @Parameter("how many may lie")
+        final int f;
+
+        Optional<Integer> offer = Optional.empty();
+        Optional<Integer> taken = Optional.empty();
+        int copies;
+        int level;
+        int silent;
+        int heard;
+
+        Relay(int f) {
+            this.f = f;
+        }
+
+        @Override
+        protected void init(Optional<Integer> input) {
+            offer = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Repeat());
+        }
+
+        @Override
+        protected Optional<Integer> output() {
+            return taken;
+        }
+
+        final class Repeat extends Round<Optional<Integer>> {
+            @Override
+            public void send(Outbox<Optional<Integer>> out) {
+                out.broadcast(offer);
+            }
+
+            @Override
+            public void update(Mailbox<Optional<Integer>> in) {
+                Mailbox<Optional<Integer>> repeated = in.where(m -> m.isPresent() && in.countOf(m) > f);
+                taken = repeated.isEmpty() ? Optional.empty() : repeated.any();
+                copies = taken.isEmpty() ? 0 : in.countOf(taken);
+                level = taken.isEmpty() ? 0 : copies > 2 * f ? 2 : 1;
+                silent = in.count(m -> m.isEmpty());
+                heard = in.size();
+                if (offer.isEmpty()) {
+                    offer = taken;
+                }
+            }
+        }
+    }
+
+    private static Protocol<Relay> relay(Specification<Relay> claims) {
+        return Protocol.of(() -> new Relay(0), spec -> {
+            spec.constrain("n > 3f", p -> 0 <= p.f && 3 * p.f < p.n());
+            claims.specify(spec);
+        });
+    }
+
+    private static Sequent step(Specification<Relay> claims) {
+        return Obligations.of(Reader.create().read(relay(claims)).orElseThrow()).stream()
+                .filter(each -> each.kind() == Obligation.Kind.STEP)
+                .findFirst()
+                .orElseThrow()
+                .alternatives()
+                .get(0);
+    }
+
+    private void assertSharp(Specification<Relay> right, Specification<Relay> wrong) {
+        assertThat(prover.glance(step(right))).isInstanceOf(Outcome.Proved.class);
+        assertThat(prover.refute(step(wrong), 4)).isInstanceOf(SearchResult.Found.class);
+        assertThat(prover.glance(step(wrong))).isInstanceOf(Outcome.Unknown.class);
+    }
+
+    private static void backed(Spec<Relay> spec, int more) {
+        spec.assume(ValueFaults.onlyFirstLie(p -> p.f));
+        spec.step(
+                "backed",
+                (g, after) -> after.forAll(p -> p.taken.isEmpty()
+                        || after.count(q -> q.position() >= p.f && q.offer.equals(p.taken)) + p.f >= p.copies + more));
+    }
+
+    @Test
+    void all_but_f_copies_are_from_honest_senders_whose_number_only_grows() {
+        assertSharp(spec -> backed(spec, 0), spec -> backed(spec, 1));
+    }
+
+    private static void agree(Spec<Relay> spec, int fewer) {
+        spec.assume(ValueFaults.atMostLiars(p -> p.f));
+        spec.step(
+                "agree",
+                (g, after) -> after.forAll(p -> after.forAll(q -> p.taken.isEmpty()
+                        || q.taken.isEmpty()
+                        || p.copies + q.copies + fewer <= g.n() + p.f
+                        || p.taken.equals(q.taken))));
+    }
+
+    @Test
+    void two_quorums_have_an_honest_sender_in_common() {
+        assertSharp(spec -> agree(spec, 0), spec -> agree(spec, 1));
+    }
+
+    private static void spreads(Spec<Relay> spec, int fewer) {
+        spec.assume(ValueFaults.synchronousByzantine(p -> p.f));
+        spec.step(
+                "spreads",
+                (g, after) -> after.forAll(p -> p.copies + fewer <= 2 * p.f || after.forAll(q -> q.taken.isPresent())));
+    }
+
+    @Test
+    void what_one_receiver_counts_of_the_honest_another_counts_too() {
+        assertSharp(spec -> spreads(spec, 0), spec -> spreads(spec, 1));
+    }
+
+    private static void arrives(Spec<Relay> spec, int fewer) {
+        spec.assume(ValueFaults.atMostLiars(p -> p.f));
+        spec.assume(PerRound.allButAtMost(p -> p.f));
+        spec.step(
+                "arrives",
+                (g, after) -> after.forAll(p -> p.copies + fewer <= 3 * p.f || after.forAll(q -> q.taken.isPresent())));
+    }
+
+    @Test
+    void a_receiver_that_misses_few_counts_the_rest() {
+        assertSharp(spec -> arrives(spec, 0), spec -> arrives(spec, 1));
+    }
+
+    private static void apart(Spec<Relay> spec, int more) {
+        spec.assume(ValueFaults.atMostLiars(p -> p.f));
+        spec.step("apart", (g, after) -> after.forAll(p -> p.copies + p.silent + more <= p.heard));
+    }
+
+    @Test
+    void no_message_is_of_two_kinds() {
+        assertSharp(spec -> apart(spec, 0), spec -> apart(spec, 1));
+    }
+
+    @Test
+    void a_bound_is_found_on_what_such_a_round_computes() {
+        Protocol<Relay> protocol = relay(spec -> {
+            spec.assume(ValueFaults.synchronousByzantine(p -> p.f));
+            spec.property("next", g -> g.forAll(p -> g.forAll(q -> p.level <= q.level + 1)));
+        });
+        Reader reader = Reader.create();
+
+        assertThat(RoutineInvariants.added(
+                                reader, protocol, reader.read(protocol).orElseThrow(), new Prover(Settings.USUAL))
+                        .presence())
+                .extracting(StatedClaim::name)
+                .contains("level <= 2");
+    }
+}
