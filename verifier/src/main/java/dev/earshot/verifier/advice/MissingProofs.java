@@ -5,11 +5,7 @@ import static dev.earshot.verifier.advice.Texts.quoted;
 import dev.earshot.verifier.advice.Finding.Step;
 import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
 import dev.earshot.verifier.diagnosis.Example;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.MailboxOperator;
-import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
@@ -84,30 +80,10 @@ final class MissingProofs {
                 .or(() -> witnesses(evidence, siblings))
                 .or(() -> misfit.map(state -> new Step(evidence, "correct that witness, or add one for such states")))
                 .or(() -> fewerPremises(evidence))
-                .orElseGet(() -> new Step(evidence, untried(failure)));
+                .orElseGet(() -> new Step(evidence, failure.wantsEffort() ? MORE_EFFORT : byHand()));
         return misfit.isPresent()
                 ? step.of(Cause.CLAIM, misfit)
                 : step.of(Cause.PROVER, OpenCase.example(open, failure.leaf(), trials));
-    }
-
-    /** The step where nothing that was tried gave a proof. */
-    private String untried(Adviser.Failure failure) {
-        String step = failure.wantsEffort() ? MORE_EFFORT : byHand();
-        return open.isAcrossRound() && choosesByCount()
-                ? open.round().name() + " counts inside any(…), which is hard for the prover: if the message wanted is"
-                        + " the most frequent one, take smallestMostOften() and test its countOf(…); otherwise " + step
-                : step;
-    }
-
-    /** Whether the round picks a message by a count that depends on that message. */
-    private boolean choosesByCount() {
-        return open.round().operators().stream()
-                .filter(operator -> operator.kind() == MailboxOperator.Kind.ANY)
-                .anyMatch(operator -> Rewriting.contains(
-                        operator.key(),
-                        part -> part instanceof Bind count
-                                && count.is(Binder.COUNT)
-                                && count.free().contains(operator.sender())));
     }
 
     private String evidence(OptionalInt held) {

@@ -339,14 +339,14 @@ class DiagnosisTest {
     }
 
     @Test
-    void a_count_inside_any_is_named_and_the_state_has_a_positive_parameter() {
+    void the_state_of_an_open_proof_has_a_positive_parameter() {
         Report report = starved().verify(Protocol.of(() -> new Backed(0), spec -> {
             spec.constrain("n > 3f", p -> 0 <= p.f && 3 * p.f < p.n());
             spec.step("true is kept", (before, after) -> before.exists(p -> !p.x) || after.forAll(p -> p.x));
         }));
         ClaimReport claim = claim(report, "true is kept");
 
-        assertThat(next(claim)).startsWith("Back counts inside any(…)").contains("smallestMostOften()", "--effort");
+        assertThat(next(claim)).startsWith("verify with --effort");
         assertThat(diagnosis(claim).example().orElseThrow().caption()).contains("n=4 f=1");
     }
 
