@@ -61,6 +61,8 @@ open module dev.earshot.runtime {
             dev.earshot.log;
     exports dev.earshot.runtime.statistics to
             dev.earshot.cli;
+    exports dev.earshot.runtime.text to
+            dev.earshot.cli;
     exports dev.earshot.runtime.worker to
             dev.earshot.cli;
 }

@@ -27,7 +27,7 @@ class ApiTest {
             TODAY.of(Source.api().stream().map(Source::name).toList());
 
     /** Words in the documents that name a type of the JDK or of an algorithm, and an internal type by chance. */
-    private static final Set<String> HOMONYMS = Set.of("Flow", "Leaf", "Path", "Unreadable", "View");
+    private static final Set<String> HOMONYMS = Set.of("Flow", "Leaf", "Message", "Path", "Unreadable", "View");
 
     /**
      * Records that have other components than in 20329b77, with its constructors and accessors. Only a record pattern

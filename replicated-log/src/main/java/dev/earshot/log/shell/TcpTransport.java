@@ -6,7 +6,6 @@ import dev.earshot.log.net.Local;
 import dev.earshot.log.net.Network;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.core.RefusedException;
-import dev.earshot.runtime.wire.Endpoint;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +58,7 @@ public final class TcpTransport implements Transport {
 
     @Override
     public void check(String address) {
-        String host = Address.parse(address).host();
-        if (!goesAnywhere && !new Endpoint(host, host, 0, 0, 0).isLoopback()) {
+        if (!Address.parse(address).isLoopback() && !goesAnywhere) {
             throw new RefusedException(address + " is not a loopback address, and there is no TLS: anybody could vote"
                     + " and append; give the builder tls(...), or say insecure()");
         }
