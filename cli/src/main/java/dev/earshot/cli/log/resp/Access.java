@@ -4,8 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.earshot.cli.console.InputException;
 import dev.earshot.runtime.text.TextFile;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -41,12 +46,39 @@ public record Access(
      */
     public static SslContext tls(Path certificate, Path key) {
         try {
-            return SslContextBuilder.forServer(pem(certificate), pem(key)).build();
+            SslContext tls =
+                    SslContextBuilder.forServer(pem(certificate), pem(key)).build();
+            requireHandshake(tls);
+            return tls;
         } catch (IllegalArgumentException | SSLException e) {
             throw new InputException(
                     "the certificate " + certificate + " and the key " + key + " cannot be used: " + e.getMessage()
-                            + "; give PEM files, the key unencrypted",
+                            + "; give the two PEM files that were made together, the key unencrypted",
                     e);
+        }
+    }
+
+    /** Nothing else finds out before the first client that a key is not that of its certificate. */
+    private static void requireHandshake(SslContext tls) throws SSLException {
+        SslHandler client = SslContextBuilder.forClient()
+                .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .build()
+                .newHandler(ByteBufAllocator.DEFAULT);
+        SslHandler server = tls.newHandler(ByteBufAllocator.DEFAULT);
+        client.setHandshakeTimeoutMillis(0);
+        server.setHandshakeTimeoutMillis(0);
+        EmbeddedChannel from = new EmbeddedChannel(client);
+        EmbeddedChannel to = new EmbeddedChannel(server);
+        try {
+            while (!client.handshakeFuture().isDone()
+                    && !from.outboundMessages().isEmpty()) {
+                to.writeInbound(from.<Object>readOutbound());
+                while (!to.outboundMessages().isEmpty()) {
+                    from.writeInbound(to.<Object>readOutbound());
+                }
+            }
+        } catch (DecoderException e) {
+            throw new SSLException("a handshake with them fails", e);
         }
     }
 

@@ -29,6 +29,8 @@ import java.util.concurrent.TimeUnit;
 /** The port for Redis clients. One thread serves all connections, and keeps their memory within a common budget. */
 @SuppressWarnings("FutureReturnValueIgnored") // they end with their channel or thread
 public final class RespServer implements AutoCloseable {
+    private static final int CONNECTIONS = 1024;
+    private static final int HELD_BYTES = 256 << 20;
     private static final int AUTH_SECONDS = 10;
 
     /** How many connections there may be, and how many bytes of requests and replies they may hold together. */
@@ -49,7 +51,8 @@ public final class RespServer implements AutoCloseable {
         this(
                 service,
                 access,
-                new Budget(1024, Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8)));
+                new Budget(
+                        CONNECTIONS, Math.min(HELD_BYTES, Runtime.getRuntime().maxMemory() / 8)));
     }
 
     RespServer(Service service, Access access, Budget budget) {

@@ -303,6 +303,11 @@ class RespServerTest {
             assertThat(wire.ask("AUTH secret", "INCR a")).containsExactly("+OK", ":1");
         }
         assertThat(served.connect(server).send("AUTH secret\r\n").rest()).doesNotContain("OK");
+        KeyFiles other =
+                new KeyFiles(files.authority(), folder.resolve("p1.crt"), Optional.of(folder.resolve("p1.key")), "");
+        new TestAuthority("test").issue(other, "p1", Optional.empty(), TestAuthority.VALID);
+        assertThatThrownBy(() -> Access.tls(files.certificate(), other.key().orElseThrow()))
+                .hasMessageContaining("cannot be used: a handshake with them fails");
         InetSocketAddress any = new InetSocketAddress(0);
         assertThat(new Access(any, tls, "secret").toString()).doesNotContain("secret");
         assertThatThrownBy(() -> new Access(any, tls, null))
