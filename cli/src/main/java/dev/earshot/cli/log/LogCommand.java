@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "log",
         description = "Run a key-value store on the replicated log, and show or change its members.",
-        subcommands = {LocalCommand.class, ServeCommand.class})
+        subcommands = {LocalCommand.class, ServeCommand.class, LogStatusCommand.class, MembersCommand.class})
 public final class LogCommand {
     @Mixin
     Help help = new Help();

@@ -1,0 +1,75 @@
+package dev.earshot.cli.log;
+
+import dev.earshot.cli.console.Table;
+import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.report.Exit;
+import dev.earshot.log.LogClient;
+import dev.earshot.log.LogStatus;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+
+/** Shows a log as its leader sees it. */
+@Command(
+        name = "status",
+        description = {
+            "Show the leader and commit index of a log, and each member's applied index and lag.",
+            "The exit code is 2 unless there is a leader that reaches all members."
+        })
+final class LogStatusCommand extends GroupQuestion {
+    private static final List<String> COLUMNS = List.of("member", "address", "role", "state", "applied", "lag");
+
+    @Override
+    Answer ask(GroupConfig group, LogClient client) {
+        LogStatus status = client.status().join();
+        boolean well = status.leader().isPresent() && status.members().stream().allMatch(LogStatus.Member::reachable);
+        return describe(status, well ? Exit.HOLDS : Exit.UNDECIDED);
+    }
+
+    static Answer describe(LogStatus status, Exit exit) {
+        List<Map<String, Object>> members = status.members().stream()
+                .map(member -> describe(status, member))
+                .toList();
+        List<List<String>> rows = new ArrayList<>(List.of(COLUMNS));
+        members.forEach(member -> rows.add(COLUMNS.stream()
+                .map(column -> Objects.toString(member.get(column), "-"))
+                .toList()));
+        String text = (members.isEmpty() ? "the log is not founded yet; that needs all members up\n" : Table.of(rows))
+                + (status.isLeader() ? "" : "no leader answers; this is the view of " + status.member() + "\n")
+                + status.stopped()
+                        .map(why -> status.member() + " has stopped: " + why + "\n")
+                        .orElse("");
+        Map<String, Object> summary = new LinkedHashMap<>();
+        summary.put("answered", true);
+        summary.put("leader", status.leader().orElse("none"));
+        summary.put("commit", status.commitIndex());
+        summary.put("members", members.size());
+        summary.put(
+                "up",
+                status.members().stream().filter(LogStatus.Member::reachable).count());
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("viewOf", status.member());
+        data.put("leaderChanges", status.leaderChanges());
+        data.put("members", members);
+        return new Answer(exit, text, data, summary);
+    }
+
+    private static Map<String, Object> describe(LogStatus status, LogStatus.Member member) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("member", member.name());
+        row.put("address", member.address());
+        row.put("role", member.role().name().toLowerCase(Locale.ROOT));
+        boolean leads = member.name().equals(status.leader().orElse(null));
+        row.put("state", leads ? "leader" : member.reachable() ? "up" : "unreachable");
+        member.appliedIndex().ifPresent(applied -> {
+            row.put("applied", applied);
+            row.put("lag", Math.max(0, status.commitIndex() - applied));
+        });
+        return row;
+    }
+}

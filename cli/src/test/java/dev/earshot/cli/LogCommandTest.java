@@ -1,0 +1,182 @@
+package dev.earshot.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.cli.log.kv.KeyValueStore;
+import dev.earshot.cli.log.resp.Wire;
+import dev.earshot.log.LogHost;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.akka.cluster.Loopback;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LogCommandTest {
+    @TempDir
+    Path folder;
+
+    private final List<AutoCloseable> running = new ArrayList<>();
+
+    @AfterEach
+    void end() throws Exception {
+        for (AutoCloseable each : running) {
+            each.close();
+        }
+    }
+
+    private Ran log(String arguments) {
+        return Ran.in(folder, ("log " + arguments).split(" "));
+    }
+
+    private void refused(String arguments, String message) {
+        Ran ran = log(arguments);
+
+        assertThat(ran.err().replace(folder + "/", "")).isEqualTo("error: " + message + "\n");
+        assertThat(ran.out()).isEmpty();
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+
+    @Test
+    void bad_options_are_refused_before_anything_is_started_or_stored() throws IOException {
+        Loopback.write(folder, 3, "");
+        Files.writeString(folder.resolve("password"), "secret\n");
+        Files.writeString(folder.resolve("empty"), "\n");
+        String serve = "serve group.conf p1 --port 0 ";
+
+        assertThat(log("").err()).startsWith("error: no command is given; the commands are local, serve, ");
+        refused("serve group.conf p3", "the group 'local' has no process 'p3'; it has p0, p1, p2");
+        refused(serve + "--reads fast", "--reads is 'fast'; give linearizable, lease or stale");
+        refused(serve + "--tls-key key.pem", "TLS needs both --tls-certificate and --tls-key");
+        refused(serve + "--password-file empty", "empty is empty; put the password there, on one line");
+        refused(
+                serve + "--bind 0.0.0.0 --password-file password",
+                "--bind 0.0.0.0 is not loopback, so others could read and write the store; add --tls-certificate and --tls-key");
+        refused("local --port 65534", "--port is 65534; give one from 1 to 65533, or 0 for a free one");
+        refused(
+                "members group.conf remov p1",
+                "unknown change 'remov'; did you mean remove?; the changes are add, learner, remove, lead");
+        refused("members group.conf add", "add needs a member, as in: add p2");
+        assertThat(folder.resolve("journal")).doesNotExist();
+    }
+
+    @Test
+    @Tag("slow")
+    void members_are_shown_and_changed() throws IOException {
+        Path four = Loopback.write(folder, 4, "");
+        List<String> lines = new ArrayList<>(Files.readAllLines(four));
+        lines.remove(lines.indexOf("]") - 1);
+        GroupConfig three = GroupConfig.read(Files.write(folder.resolve("three.conf"), lines));
+        String group = "group.conf --patience 2m ";
+        for (String name : three.processes()) {
+            join(three, name);
+        }
+        assertThat(log("members three.conf --patience 2m lead p1").exit()).isZero();
+        join(GroupConfig.read(four), "p3");
+
+        assertThat(log("members " + group + "learner p3").out()).containsPattern("p3 +127.0.0.1:\\d+ +learner");
+        assertThat(log("members " + group + "add p3").out()).containsPattern("p3 +127.0.0.1:\\d+ +(voter|joining)");
+        assertThat(log("members " + group + "remove p2").out())
+                .doesNotContain("p2 ")
+                .contains("members=3");
+        assertThat(log("members " + group + "lead p2").exit()).isEqualTo(3);
+        assertThat(log("status " + group + "--format json").out())
+                .contains("\"log-status\"", "\"commit\"", "\"applied\"", "\"lag\"");
+    }
+
+    private void join(GroupConfig group, String name) {
+        LogHost host = LogHost.builder().inMemory().notices(line -> {}).join(group, name);
+        running.add(host);
+        host.open(KeyValueStore.LOG, new KeyValueStore());
+    }
+
+    /** A real JVM, and what it prints. */
+    private record Started(Process process, BufferedReader lines) {
+        /** The words of the next line that begins so. */
+        List<String> await(String start) {
+            String line = lines.lines()
+                    .map(String::strip)
+                    .filter(it -> it.startsWith(start))
+                    .findFirst()
+                    .orElseThrow();
+            return List.of(line.split(" +"));
+        }
+    }
+
+    private Started start(List<String> arguments) throws IOException {
+        Stream<String> java = Stream.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-Djava.io.tmpdir=" + folder,
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName());
+        ProcessBuilder builder =
+                new ProcessBuilder(Stream.concat(java, arguments.stream()).toList());
+        builder.environment().remove("EARSHOT_PASSWORD");
+        Process process =
+                builder.directory(folder.toFile()).redirectErrorStream(true).start();
+        running.add(() -> {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().waitFor();
+        });
+        return new Started(process, process.inputReader(UTF_8));
+    }
+
+    private static String ask(List<String> row, String request) throws IOException {
+        try (Wire wire = new Wire(Integer.parseInt(row.get(1)))) {
+            return wire.ask(request).get(0);
+        }
+    }
+
+    private static ProcessHandle member(List<String> row) {
+        return ProcessHandle.of(Long.parseLong(row.get(2))).orElseThrow();
+    }
+
+    @Test
+    @Tag("heavy")
+    void a_local_group_survives_a_kill_and_no_member_outlives_it() throws Exception {
+        Started local = start(List.of("log", "local", "--port", "0", "--dir", "data"));
+        List<List<String>> rows = List.of(local.await("p0  "), local.await("p1  "), local.await("p2  "));
+        assertThat(ask(rows.get(0), "INCR n")).isEqualTo(":1");
+        refused(
+                "local --port 0 --dir data",
+                "another command of earshot is writing to 'data'; wait for it to end, or name another folder with --dir");
+
+        member(rows.get(0)).destroyForcibly();
+        assertThat(ask(rows.get(2), "INCR n")).isEqualTo(":2");
+        List<String> printed = new ArrayList<>(local.await("./earshot log serve"));
+        printed.set(printed.indexOf("--port") + 1, "0");
+        Started again = start(printed.subList(1, printed.size()));
+        String port = again.await("p0 serves on").get(3).split(":")[1];
+        assertThat(ask(List.of("p0", port), "INCR n")).isEqualTo(":3");
+
+        List<ProcessHandle> children = local.process().children().toList();
+        running.add(() -> children.forEach(ProcessHandle::destroyForcibly));
+        local.process().destroyForcibly();
+        assertThat(again.process().waitFor()).isZero();
+    }
+
+    @Test
+    @Tag("heavy")
+    void a_signal_ends_all_members_and_deletes_the_temporary_folder() throws Exception {
+        Started local = start(List.of("log", "local", "--port", "0", "--reads", "lease"));
+        List<List<String>> rows = List.of(local.await("p0  "), local.await("p1  "), local.await("p2  "));
+        List<ProcessHandle> members = rows.stream().map(LogCommandTest::member).toList();
+        assertThat(ask(rows.get(1), "INFO replication")).contains("reads:lease");
+
+        local.process().toHandle().destroy();
+
+        assertThat(local.process().waitFor()).isZero();
+        assertThat(members).noneMatch(ProcessHandle::isAlive);
+        assertThat(folder).isEmptyDirectory();
+    }
+}
