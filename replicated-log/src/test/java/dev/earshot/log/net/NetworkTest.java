@@ -198,6 +198,21 @@ class NetworkTest {
     }
 
     @Test
+    void a_client_may_send_neither_frames_nor_more_than_a_chunk() throws Exception {
+        Station p0 = station("p0");
+        Map<String, String> causes = Map.of(
+                "00200001", "an envelope is not of 1 to 2097152 bytes",
+                "0000000103", "an envelope is of an unknown kind");
+
+        for (Map.Entry<String, String> each : causes.entrySet()) {
+            Socket socket = member(Tls.CLIENT, p0);
+            socket.getOutputStream().write(HexFormat.of().parseHex(each.getKey()));
+
+            assertThat(next(p0.notices)).isEqualTo("the connection from 127.0.0.1 ended: " + each.getValue());
+        }
+    }
+
+    @Test
     void a_hello_that_does_not_fit_is_refused_with_its_cause() throws Exception {
         Station p0 = station("p0");
         Socket later = socket(p0);

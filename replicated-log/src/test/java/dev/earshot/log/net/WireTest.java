@@ -245,6 +245,17 @@ class WireTest {
     }
 
     @Test
+    void an_address_from_another_end_is_loopback_unless_any_is_allowed() {
+        Address elsewhere = new Address("member.invalid", 7400);
+
+        assertThat(elsewhere.allowed(true)).isEqualTo(elsewhere);
+        assertThat(new Address("::1", 7400).allowed(false).port()).isEqualTo(7400);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> elsewhere.allowed(false))
+                .withMessage("member.invalid:7400 is not loopback, and there is no TLS");
+    }
+
+    @Test
     void a_notice_is_given_once_and_on_one_line() {
         List<String> lines = new ArrayList<>();
         Notices notices = new Notices(lines::add);
