@@ -85,7 +85,11 @@ class LogClientTest {
     }
 
     private void start(GroupConfig group, IntConsumer beforeEachCommand) {
-        for (String name : group.processes()) {
+        start(group, group.processes(), beforeEachCommand);
+    }
+
+    private void start(GroupConfig group, List<String> names, IntConsumer beforeEachCommand) {
+        for (String name : names) {
             LogHost host = LogHost.builder()
                     .inMemory()
                     .timeout(Duration.ofMillis(400))
@@ -168,17 +172,23 @@ class LogClientTest {
 
     @Test
     @Tag("slow")
-    void a_client_leaves_a_leader_that_is_silent(@TempDir Path folder) throws IOException {
+    void a_client_that_came_before_the_founding_leaves_a_leader_that_is_silent(@TempDir Path folder)
+            throws IOException {
         AtomicBoolean hasPaused = new AtomicBoolean();
         Semaphore resume = new Semaphore(0);
         opened.add(resume::release);
-        start(group(folder, 3, ""), count -> {
+        IntConsumer pause = count -> {
             if (count == 450 && !hasPaused.getAndSet(true)) {
                 resume.acquireUninterruptibly();
             }
-        });
+        };
+        GroupConfig group = group(folder, 3, "");
+        start(group, List.of("p0"), pause);
+        LogClient client = clientOf(0);
+        assertThat(client.status().join().members()).isEmpty();
+        start(group, List.of("p1", "p2"), pause);
 
-        appendAll(clientOf(0), 2000);
+        appendAll(client, 2000);
 
         assertThat(hasPaused).isTrue();
     }

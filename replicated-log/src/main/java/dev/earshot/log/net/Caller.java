@@ -153,7 +153,7 @@ public final class Caller {
         long stalled = session.isIdle() ? 0 : now - session.since();
         long silence = Math.max(stalled, questions.isIdle() ? 0 : now - questions.since());
         if (contact.connection.isFlushed()) {
-            if (!contact.leads || silence > timeout / TICKS_PER_TIMEOUT) {
+            if (!contact.leads || contact.position == null || silence > timeout / TICKS_PER_TIMEOUT) {
                 contact.poll();
             }
             if (Math.min(stalled, now - repeatedAt) >= timeout / 2) {
@@ -191,6 +191,10 @@ public final class Caller {
 
     /** Learns the members' addresses, and begins to move to the leader. */
     private void learn(Contact from, Position position) {
+        if (position.members().isEmpty()) {
+            trouble = from.name + " has not founded or joined it yet";
+            return;
+        }
         addresses = new ArrayList<>(seeds);
         Address leader = null;
         for (Position.Member member : position.members()) {
@@ -220,8 +224,10 @@ public final class Caller {
         final Connection connection;
         String name = "";
         boolean leads;
-        /** The last one, unless it is too old for a session to begin with its slot. */
+        /** Chunks wait for a position that names the members, and whose slot a new session may begin with. */
         private @Nullable Position position;
+
+        private long polledAt;
 
         Contact(Address address) {
             this.address = address;
@@ -258,6 +264,7 @@ public final class Caller {
         }
 
         void poll() {
+            polledAt = System.nanoTime();
             connection.sendSoon(ClientFormat.question(0, Question.Kind.STATUS, new byte[0]));
         }
 
@@ -284,13 +291,17 @@ public final class Caller {
 
         @Override
         public void receive(byte kind, ByteBuffer in) {
+            long now = System.nanoTime();
+            // the members may change under one leader, and the client needs them when that one is gone
+            if (now - polledAt >= 2 * timeout) {
+                poll();
+            }
             if (kind == Wire.PING) {
                 return;
             }
             Wire.require(kind == Wire.REPLY, Wire.UNKNOWN);
             leads = Wire.flag(in);
             Reply reply = ClientFormat.reply(in);
-            long now = System.nanoTime();
             if (reply instanceof Reply.Applied applied) {
                 applied(applied.answers(), now);
             } else if (reply instanceof Reply.Value value) {
@@ -328,7 +339,7 @@ public final class Caller {
             } else if (position != null && !Objects.equals(position.leader(), latest.leader())) {
                 repeat();
             }
-            position = latest;
+            position = latest.members().isEmpty() ? null : latest;
             learn(this, latest);
             // the leader, which the client is about to reach, knows more
             if (candidate == null || !questions.defer(id)) {
