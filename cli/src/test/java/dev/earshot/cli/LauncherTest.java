@@ -288,6 +288,15 @@ class LauncherTest {
         assertThat(process.waitFor()).isEqualTo(1);
     }
 
+    @Test
+    void a_member_of_a_log_gets_the_optimising_compiler_and_ends_without_memory() throws Exception {
+        script(folder.resolve("jdk/bin/java"), "printf '%s\\n' \"$@\"\n");
+
+        assertThat(launch(Map.of(), "log", "serve").text())
+                .contains("\n-XX:+ExitOnOutOfMemoryError\n")
+                .doesNotContain("Tiered");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "simulate X --runs 19999 --seed 60000, '', -XX:TieredStopAtLevel=1",

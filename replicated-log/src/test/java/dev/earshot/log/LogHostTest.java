@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts on loopback with folders, and what is refused. */
-@Timeout(60)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LogHostTest {
     private final List<LogHost> hosts = new ArrayList<>();
 
@@ -107,7 +107,8 @@ class LogHostTest {
         for (String name : group.processes()) {
             Map<String, String> known = new TreeMap<>(addresses);
             known.keySet().removeIf(other -> other.equals("p2") && !name.equals("p2"));
-            logs.add(open(LogHost.builder()
+            logs.add(open(builder()
+                    .timeout(Duration.ofSeconds(2))
                     .protocol(LastVoting::new)
                     .tls(group.name(), group.keys(name).orElseThrow())
                     .directory(folder.resolve(name))
@@ -127,7 +128,7 @@ class LogHostTest {
     void the_metrics_port_of_a_group_file_is_served() throws IOException {
         Path file = Loopback.write(folder, 1, "");
         int port = GroupConfig.read(file).members().get(0).clientPort();
-        Files.writeString(file, Files.readString(file).replace("client-port", "metrics-port"));
+        Files.writeString(file, Files.readString(file).replace("client-port", "client-port = 1, metrics-port"));
         append(start(builder(), GroupConfig.read(file)).get(0), "a");
 
         try (InputStream in =

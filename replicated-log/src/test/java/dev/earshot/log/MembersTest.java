@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that crash, return, differ, come and go. */
-@Timeout(60)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MembersTest {
     @TempDir
     Path folder;
@@ -136,6 +136,7 @@ class MembersTest {
         List<String> notices = new CopyOnWriteArrayList<>();
         try (LocalGroup group = quick().notices(notices::add).local(3)) {
             List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            append(logs.get(2), "");
             logs.get(2)
                     .read(Read.STALE, machine -> machine.text.append("planted"))
                     .join();

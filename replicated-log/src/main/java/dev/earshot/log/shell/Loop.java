@@ -52,9 +52,13 @@ public final class Loop {
         ThreadFactory own = work -> started(new LoopThread(work, "earshot-log-" + name));
         group = hasSockets ? new NioEventLoopGroup(1, own) : new DefaultEventLoop(own);
         events = group.next();
-        background = Executors.newSingleThreadExecutor(
-                work -> started(new Thread(work, "earshot-log-" + name + "-snapshots")));
+        background = worker(name + "-snapshots");
         steps = hasSockets ? 1 : LOCAL_STEPS;
+    }
+
+    /** A further thread, which starts with its first task. The caller shuts it down, and {@link #awaitEnd} waits for it. */
+    ExecutorService worker(String name) {
+        return Executors.newSingleThreadExecutor(work -> started(new Thread(work, "earshot-log-" + name)));
     }
 
     private Thread started(Thread thread) {
@@ -145,7 +149,7 @@ public final class Loop {
     /** Waits until the threads have ended. An interrupt ends the wait and stays set. */
     public void awaitEnd() {
         try {
-            // by index: the loop may start the other thread meanwhile
+            // by index: the loop may start others meanwhile
             for (int i = 0; i < threads.size(); i++) {
                 threads.get(i).join();
             }

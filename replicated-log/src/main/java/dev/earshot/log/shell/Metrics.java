@@ -88,14 +88,14 @@ final class Metrics {
         return asked(() -> value.applyAsLong(log.position()));
     }
 
-    /** While the loop is stuck, a scrape waits for one second in all, and gets the values that were read last. */
+    /** While the loop is stuck, a scrape waits for five seconds in all, and gets the values that were read last. */
     private LongSupplier asked(LongSupplier value) {
         AtomicLong last = new AtomicLong();
         return () -> {
             if (overdue.isDone()) {
                 Job<Long> asked = shell.loop().ask(() -> last.getAndSet(value.getAsLong()));
                 if (!Loop.isAnyLoop()) {
-                    asked.copy().completeOnTimeout(0L, 1, TimeUnit.SECONDS).join();
+                    asked.copy().completeOnTimeout(0L, 5, TimeUnit.SECONDS).join();
                     if (!asked.isDone()) {
                         overdue = asked;
                     }

@@ -15,6 +15,7 @@ import dev.earshot.log.session.Request;
 import dev.earshot.log.store.DiskStore;
 import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.Store;
+import dev.earshot.log.store.Volume;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.metrics.Meters;
 import java.io.UncheckedIOException;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +49,7 @@ public final class Shell implements Ports, Network.Listener {
     private final Loop loop;
     private final Transport transport;
     private final Budget budget;
+    private final ExecutorService syncer;
     private final Store store;
     private final Host host;
     private final @Nullable Metrics metrics;
@@ -76,9 +79,17 @@ public final class Shell implements Ports, Network.Listener {
         this.loop = loop;
         this.transport = transport;
         this.budget = new Budget(setup.pendingBytes());
+        this.syncer = loop.worker(name + "-sync");
         this.store = folder == null
                 ? new MemoryStore(random.nextLong() | 1)
-                : DiskStore.open(folder, name, setup.identity(), this::synced);
+                : DiskStore.open(
+                        Volume.of(folder),
+                        name,
+                        setup.identity(),
+                        random::nextLong,
+                        syncer,
+                        this::synced,
+                        DiskStore.SEGMENT_BYTES);
         try {
             transport.start(this);
             this.host = new Host(name, founders, setup.settings(), setup.protocol(), store, this, setup.observer(name));
@@ -86,6 +97,7 @@ public final class Shell implements Ports, Network.Listener {
         } catch (RuntimeException e) {
             isStopped = true;
             store.close();
+            syncer.shutdown();
             throw e;
         }
         loop.add(this);
@@ -273,6 +285,7 @@ public final class Shell implements Ports, Network.Listener {
         // behind any snapshot that is being written, which must not outlive the lock on the folder
         loop.background(() -> {
             attempt(store::close);
+            syncer.shutdown();
             if (metrics != null) {
                 attempt(metrics::close);
             }
