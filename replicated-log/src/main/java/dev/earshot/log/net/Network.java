@@ -78,7 +78,7 @@ public final class Network {
         this.self = self;
         this.listener = listener;
         // the number of members changes, and batches have a format of their own
-        this.identity = Identity.of(self.group(), 1, 1, protocol.protocol(), Integer.class);
+        this.identity = Identity.of(self.group(), 3, 1, protocol.protocol(), String.class);
         this.hello = Hello.of(self, identity.bytes());
         this.format = new FrameFormat(protocol.codecs());
         this.server = new NioServerSocketChannel(socket);

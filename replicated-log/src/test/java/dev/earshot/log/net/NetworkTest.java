@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 class NetworkTest {
     private static final SlotProtocol PAXOS = SlotProtocol.standard();
     private static final byte[] IDENTITY =
-            Identity.of("shop", 1, 1, PAXOS.protocol(), Integer.class).bytes();
+            Identity.of("shop", 3, 1, PAXOS.protocol(), String.class).bytes();
 
     /** No connection falls silent for so long in a test. */
     private static final Duration LONG = Duration.ofMinutes(10);
