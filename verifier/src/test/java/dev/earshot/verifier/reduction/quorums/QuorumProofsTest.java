@@ -122,6 +122,13 @@ class QuorumProofsTest {
         assertSharp(spec -> backed(spec, 0), spec -> backed(spec, 1));
     }
 
+    @Test
+    void a_second_solver_gets_the_instances_of_such_a_proof() {
+        Outcome.Proved proof = (Outcome.Proved) prover.glance(step(spec -> backed(spec, 0)));
+
+        assertThat(prover.scripts(proof.certificate())).isNotEmpty().noneMatch(script -> script.contains("(forall"));
+    }
+
     private static void agree(Spec<Relay> spec, int fewer) {
         spec.assume(ValueFaults.atMostLiars(p -> p.f));
         spec.step(
