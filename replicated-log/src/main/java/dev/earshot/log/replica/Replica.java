@@ -455,7 +455,10 @@ public final class Replica {
     }
 
     private void probed(Peer from, Message.Probe probe) {
-        boolean promises = probe.lease() && state.membership.driver().name().equals(from.name()) && !election.drives();
+        // a promise to a leader that cannot lead would keep every other member from taking over
+        Seat driver = state.membership.driver();
+        boolean promises =
+                probe.lease() && driver.name().equals(from.name()) && election.isAble(driver) && !election.drives();
         from.eagerUntil = host.now() + host.settings.timeout();
         peers.send(
                 from, new Message.Probed(probe.number(), window.touched(), promises ? promise.give(from.name()) : 0));
