@@ -17,6 +17,7 @@ class NoticeTest {
             "(earshot|junit|opentest4j|open-test|apiguardian|assertj|byte-buddy"
                     + "|selenium|opentelemetry|guava|failureaccess|listenablefuture|j2objc|error_prone_annotations"
                     + "|auto-service|annotations"
+                    + "|jedis|commons-pool2|gson|json|redis-authx-core"
                     + "|archunit|json-schema-validator|itu|java-sarif|ecj|surefire|maven|plexus|org\\.eclipse\\.sisu)\\b.*");
 
     private record Library(String name, String licence, List<String> jars) {}
