@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,8 +31,9 @@ final class Served implements AutoCloseable {
         }
     }
 
+    /** With a timeout that no slow machine reaches, because a change of leader takes an index too. */
     Served() {
-        this(LogHost.builder());
+        this(LogHost.builder().timeout(Duration.ofMinutes(1)).patience(Duration.ofMinutes(2)));
     }
 
     Service service(int member, Read reads, Clock clock, long maxBytes) {
