@@ -98,6 +98,7 @@ class RespServerTest {
     }
 
     @Test
+    @Tag("slow")
     void a_pipeline_keeps_the_order_of_reads_and_writes_and_takes_few_commands() throws IOException {
         List<String> requests = new ArrayList<>();
         List<String> replies = new ArrayList<>();
@@ -149,6 +150,7 @@ class RespServerTest {
     }
 
     @Test
+    @Tag("slow")
     void the_leader_moves_the_time_when_a_key_is_due() throws IOException {
         served.connect(0).ask("SET a 1 EX 86400");
         long before = applied(0);
@@ -168,6 +170,7 @@ class RespServerTest {
     }
 
     @Test
+    @Tag("slow")
     void malformed_or_oversize_input_closes_that_connection_only() throws IOException {
         RespServer server = served.serve(served.service(0));
         Wire good = served.connect(server);
@@ -192,6 +195,7 @@ class RespServerTest {
     }
 
     @Test
+    @Tag("slow")
     void a_client_that_has_closed_its_side_gets_its_replies() throws IOException {
         Wire wire = served.connect(0).send("SET a 1\nGET a\n");
         wire.socket.shutdownOutput();
@@ -200,6 +204,7 @@ class RespServerTest {
     }
 
     @Test
+    @Tag("slow")
     void connections_their_memory_and_the_store_are_limited() throws IOException {
         Service service = served.service(0, Read.LINEARIZABLE, Clock.systemUTC(), 100);
         RespServer server = served.own(new RespServer(service, Served.OPEN, new RespServer.Budget(2, 100_000)));
