@@ -4,16 +4,13 @@ import dev.earshot.log.data.Answers;
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Limits;
-import dev.earshot.log.data.Part;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.message.Packet;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
 import dev.earshot.log.store.Entry;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -21,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One log at one member. It hands each message to the part that it concerns, and applies what is decided. */
 public final class Replica {
-    private static final byte[] EMPTY = {};
-
     final String log;
 
     /** The host's marks: whether a step is due, whether it gets ticks, and the last ticket that it waits for. */
@@ -38,6 +33,7 @@ public final class Replica {
     private final Window window;
     private final Election election;
     private final Proposals proposals;
+    private final Progress progress;
     private final Requests requests;
     private final Reads reads;
     private final Tail tail;
@@ -48,14 +44,6 @@ public final class Replica {
     private @Nullable Founding founding;
     private @Nullable String stopped;
 
-    /** The version of the membership that the peers follow. */
-    private int seated = -1;
-
-    /** The last slot that another member has touched, and the last that all have applied, as they have said. */
-    private long touchedElsewhere;
-
-    private long floor;
-    private long slotAtTick;
     private boolean hasWarned;
 
     Replica(Host host, String log, Application application) {
@@ -67,6 +55,7 @@ public final class Replica {
         window = new Window(host, this, state, peers, promise);
         election = new Election(host, state, peers);
         proposals = new Proposals(host);
+        progress = new Progress(host, state, peers, election, proposals);
         requests = new Requests(host, state, peers, election, proposals);
         reads = new Reads(host, state, peers, window);
         tail = new Tail(host);
@@ -107,40 +96,7 @@ public final class Replica {
             reads.read(byLease, reading);
             host.wake(this);
         } else {
-            submit(new Barrier(reading));
-        }
-    }
-
-    /** A read that goes through the log, which is right for any protocol. */
-    private final class Barrier implements Request {
-        private final Reading reading;
-
-        Barrier(Reading reading) {
-            this.reading = reading;
-        }
-
-        @Override
-        public byte[] command() {
-            return EMPTY;
-        }
-
-        @Override
-        public Chunk.Kind kind() {
-            return Chunk.Kind.BARRIER;
-        }
-
-        @Override
-        public void answered(long index, byte[] answer) {
-            if (stopped == null) {
-                reading.ready(state.index);
-            } else {
-                reading.failed(Failure.STOPPED, stopped);
-            }
-        }
-
-        @Override
-        public void failed(Failure failure, String message) {
-            reading.failed(failure, message);
+            submit(new Barrier(this, reading));
         }
     }
 
@@ -170,29 +126,15 @@ public final class Replica {
 
     /** How it stands. */
     public Position position() {
-        long commit = state.index;
-        for (Peer peer : peers.all()) {
-            commit = Math.max(commit, peer.index);
-        }
-        List<Position.Member> members = new ArrayList<>();
-        for (Seat seat : state.isBlank()
-                ? List.<Seat>of()
-                : state.membership.latest().config().seats()) {
-            Peer peer = seat.name().equals(host.name) ? null : peers.get(seat.name());
-            members.add(
-                    peer == null
-                            ? new Position.Member(seat, stopped == null, state.index, election.isSelf(seat))
-                            : new Position.Member(seat, peer.isUp(), peer.index, seat.disk() != 0 && peer.holds(seat)));
-        }
         Seat leader = leader();
         return new Position(
                 leader == null ? null : leader.name(),
                 Math.max(state.slot, 0),
-                commit,
+                progress.highestIndex(),
                 state.index,
                 Math.max(snapshots.slot, 0),
                 state.isBlank() ? 0 : state.membership.latest().config().epoch(),
-                members,
+                progress.members(stopped == null),
                 stopped);
     }
 
@@ -270,7 +212,7 @@ public final class Replica {
         } else {
             window.recover(states.values());
             promise.restarted();
-            reseat();
+            progress.reseat();
         }
     }
 
@@ -279,7 +221,7 @@ public final class Replica {
         host.append(log, founded);
         state.found(founded.lineage(), founded.config());
         donor.genesis = founded.config();
-        reseat();
+        progress.reseat();
     }
 
     /** Goes on from the snapshot that has been fetched. */
@@ -288,7 +230,7 @@ public final class Replica {
             founding = null;
             tail.reset(state.slot);
             window.jumped();
-            reseat();
+            progress.reseat();
             requests.repeat();
         }
     }
@@ -298,30 +240,8 @@ public final class Replica {
         guarded(snapshots::take);
     }
 
-    /** Follows a change of the membership, and tells the members at once. */
-    private void reseat() {
-        if (seated != state.membership.version()) {
-            seated = state.membership.version();
-            peers.broadcast(status(false));
-            Map<String, String> addresses = new LinkedHashMap<>();
-            for (Membership.Era era : state.membership.eras()) {
-                era.config().seats().forEach(seat -> addresses.put(seat.name(), seat.address()));
-            }
-            peers.seat(addresses);
-            for (Peer peer : peers.all()) {
-                if (peer.isMember && peer.commit < 0 && peer.contact.reachable) {
-                    peers.send(peer, status(true));
-                }
-            }
-        }
-    }
-
-    private Message status(boolean asks) {
-        return new Message.Status(election.isQuorate(), asks);
-    }
-
     private Packet packet(List<Message> messages) {
-        return new Packet(log, state.lineage, state.slot, state.index, window.touched(), floor, messages);
+        return new Packet(log, state.lineage, state.slot, state.index, window.touched(), progress.floor, messages);
     }
 
     /** The member has restarted, or has become reachable or unreachable. */
@@ -352,21 +272,17 @@ public final class Replica {
         if (packet.lineage() != 0 && state.lineage != 0 && packet.lineage() != state.lineage) {
             warn(contact.name
                     + " has another log of this name, which was founded apart; give one of them an empty folder");
-            absent(from);
+            progress.absent(from);
             return false;
         }
-        from.absent = packet.lineage() == 0;
-        from.commit = packet.commit();
-        from.index = packet.index();
-        touchedElsewhere = Math.max(touchedElsewhere, packet.touched());
-        floor = packet.floor() > 0 ? packet.floor() : floor;
+        progress.heard(from, packet);
         if (founding != null && packet.lineage() != 0) {
             founding.forget(contact.name);
         }
         try {
             for (Message message : packet.messages()) {
                 if (message instanceof Message.Absent) {
-                    absent(from);
+                    progress.absent(from);
                 } else if (state.isBlank()) {
                     receiveBlank(from, packet, message);
                 } else if (packet.lineage() == 0) {
@@ -379,13 +295,6 @@ public final class Replica {
             halt(halt);
         }
         return true;
-    }
-
-    /** It is asked again only when there is something new. */
-    private void absent(Peer peer) {
-        peer.absent = true;
-        peer.commit = state.slot;
-        peer.index = -1;
     }
 
     private void warn(String line) {
@@ -407,7 +316,7 @@ public final class Replica {
 
     private void receiveFromBlank(Peer from, Message message) {
         if (message instanceof Message.Blank) {
-            peers.send(from, status(false));
+            progress.tell(from);
         } else if (message instanceof Message.Fetch) {
             donor.fetch(from, -1);
         } else if (message instanceof Message.FetchPiece asked) {
@@ -418,7 +327,7 @@ public final class Replica {
     private void receive(Peer from, Packet packet, Message message) {
         if (message instanceof Message.OfSlot ofSlot) {
             if (ofSlot instanceof Message.Wake && ofSlot.slot() <= state.slot) {
-                peers.send(from, status(false));
+                progress.tell(from);
             }
             window.receive(from, from.contact.disk, ofSlot);
         } else if (message instanceof Message.Submit submit) {
@@ -432,13 +341,9 @@ public final class Replica {
         } else if (message instanceof Message.Probed probed) {
             reads.replied(from, probed);
         } else if (message instanceof Message.Status status) {
-            from.quorate = status.quorate();
-            if (status.asks()) {
-                peers.send(from, status(false));
-            }
-            seatIfCaughtUp(from);
+            progress.received(from, status);
         } else if (message instanceof Message.Canvass canvass && !election.canvassed(from, canvass)) {
-            peers.send(from, status(false));
+            progress.tell(from);
         } else if (message instanceof Message.Support support) {
             election.supported(from, support);
         } else if (message instanceof Message.Fetch) {
@@ -462,24 +367,6 @@ public final class Replica {
         from.eagerUntil = host.now() + host.settings.timeout();
         peers.send(
                 from, new Message.Probed(probe.number(), window.touched(), promises ? promise.give(from.name()) : 0));
-    }
-
-    /** The leader seats a member that is joining or has a new disk, when it has what was applied at the last tick. */
-    private void seatIfCaughtUp(Peer peer) {
-        if (peer.commit >= slotAtTick && lacksSeat(peer) && election.isSelf(state.membership.driver())) {
-            proposals.add(new Part.Seated(peer.name(), peer.contact.disk));
-        }
-    }
-
-    private boolean lacksSeat(Peer peer) {
-        Membership.Era latest = state.membership.latest();
-        Seat seat = latest.config().seat(peer.name());
-        return seat != null
-                && (!peer.holds(seat)
-                        || (seat.role() == Seat.Role.JOINING
-                                && host.protocol
-                                        .refuses(latest.voters().size() + 1)
-                                        .isEmpty()));
     }
 
     /** Does what the inputs since the last step have made possible. */
@@ -523,7 +410,7 @@ public final class Replica {
             long through = election.isCandidate()
                     ? Long.MAX_VALUE
                     : state.membership.latest().from() - 1;
-            window.drive(proposals, Math.max(through, touchedElsewhere));
+            window.drive(proposals, Math.max(through, progress.touchedElsewhere));
         }
         snapshots.step();
         donor.step();
@@ -536,17 +423,15 @@ public final class Replica {
         long before = state.slot;
         for (Batch value = window.decided(); value != null && stopped == null; value = window.decided()) {
             host.append(log, new Entry.Chosen(state.slot + 1, value));
-            teachLearners(value);
+            progress.teachLearners(value);
             apply(value);
             window.advanced();
-            reseat();
+            progress.reseat();
             digests.applied();
         }
         if (state.slot > before) {
-            if (election.isSelf(state.membership.driver())) {
-                floor = lowestCommit();
-            }
-            tail.trim(floor - 2 * Limits.WINDOW, 2 * snapshots.interval());
+            progress.advanced();
+            tail.trim(progress.floor - 2 * Limits.WINDOW, 2 * snapshots.interval());
         }
         requests.answer();
     }
@@ -555,26 +440,6 @@ public final class Replica {
         state.apply(value, requests::answered);
         snapshots.applied(value);
         tail.add(value);
-    }
-
-    /** The leader sends the value of the next slot to the members that took no part in it. */
-    private void teachLearners(Batch value) {
-        Membership.Era era = state.membership.head();
-        if (election.isSelf(state.membership.driver())) {
-            for (Peer peer : peers.all()) {
-                if (peer.isMember && peer.isUp() && era.process(peer.name(), peer.contact.disk) < 0) {
-                    peers.send(peer, new Message.Decided(state.slot + 1, value), 0, true);
-                }
-            }
-        }
-    }
-
-    private long lowestCommit() {
-        long lowest = state.slot;
-        for (Peer peer : peers.all()) {
-            lowest = peer.isMember ? Math.min(lowest, peer.commit) : lowest;
-        }
-        return Math.max(lowest, 1);
     }
 
     /** Repeats what may have been lost, and says whether ticks are still needed. */
@@ -587,8 +452,7 @@ public final class Replica {
         if (state.isBlank() || stopped != null) {
             return true;
         }
-        boolean isBusy = state.slot != slotAtTick;
-        slotAtTick = state.slot;
+        boolean isBusy = progress.hasAdvanced();
         try {
             if (!isBusy) {
                 digests.announce();
@@ -598,38 +462,13 @@ public final class Replica {
             return false;
         }
         boolean isOpen = Math.max(window.touched(), state.membership.latest().from() - 1) > state.slot;
-        boolean asked = compareProgress(waits || isOpen);
+        boolean asked = progress.compare(waits || isOpen);
         return (election.tick() | donor.tick())
                 || waits
                 || isBusy
                 || isOpen
                 || asked
                 || !proposals.isEmpty()
-                || catchUp.source() != null
-                || (election.isSelf(state.membership.driver())
-                        && (touchedElsewhere > state.slot || !election.isQuorate()));
-    }
-
-    /**
-     * The leader asks each member for its position until they agree, and each member asks the leader. A member that
-     * waits for something and misses the leader asks all. Says whether it asked anybody.
-     */
-    private boolean compareProgress(boolean waits) {
-        Seat driver = state.membership.driver();
-        boolean leads = election.isSelf(driver);
-        boolean isAble = election.isAble(driver);
-        boolean asked = false;
-        for (Peer peer : peers.all()) {
-            boolean isDriver = peer.name().equals(driver.name());
-            boolean differs = peer.commit != state.slot;
-            boolean asks = leads
-                    ? differs || !isAble || (peer.isUp() && lacksSeat(peer))
-                    : isDriver ? differs || waits || !isAble : peer.commit == Peer.UNKNOWN || !isAble;
-            if (asks && peer.isMember && peer.contact.reachable) {
-                peers.send(peer, status(true));
-                asked = true;
-            }
-        }
-        return asked;
+                || catchUp.source() != null;
     }
 }

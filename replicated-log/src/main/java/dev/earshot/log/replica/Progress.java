@@ -1,0 +1,183 @@
+package dev.earshot.log.replica;
+
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Part;
+import dev.earshot.log.data.Seat;
+import dev.earshot.log.message.Message;
+import dev.earshot.log.message.Packet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Tracks how far the other members are, and exchanges positions with them until all agree. Then it falls silent. */
+final class Progress {
+    private final Host host;
+    private final State state;
+    private final Peers peers;
+    private final Election election;
+    private final Proposals proposals;
+
+    /** The last slot that another member has touched, as far as they have said. */
+    long touchedElsewhere;
+
+    /** The last slot that all members have applied, as the leader has found. */
+    long floor;
+
+    private long slotAtTick;
+
+    /** The version of the membership that the peers follow. */
+    private int seated = -1;
+
+    Progress(Host host, State state, Peers peers, Election election, Proposals proposals) {
+        this.host = host;
+        this.state = state;
+        this.peers = peers;
+        this.election = election;
+        this.proposals = proposals;
+    }
+
+    void heard(Peer from, Packet packet) {
+        from.absent = packet.lineage() == 0;
+        from.commit = packet.commit();
+        from.index = packet.index();
+        touchedElsewhere = Math.max(touchedElsewhere, packet.touched());
+        floor = packet.floor() > 0 ? packet.floor() : floor;
+    }
+
+    void received(Peer from, Message.Status status) {
+        from.quorate = status.quorate();
+        if (status.asks()) {
+            tell(from);
+        }
+        seatIfCaughtUp(from);
+    }
+
+    /** Sends this member's position. */
+    void tell(Peer peer) {
+        peers.send(peer, status(false));
+    }
+
+    /** Slots have been applied. */
+    void advanced() {
+        if (election.isSelf(state.membership.driver())) {
+            floor = lowestCommit();
+        }
+    }
+
+    /** Whether a slot was applied since the last call, which was at the last tick. */
+    boolean hasAdvanced() {
+        boolean has = state.slot != slotAtTick;
+        slotAtTick = state.slot;
+        return has;
+    }
+
+    private Message status(boolean asks) {
+        return new Message.Status(election.isQuorate(), asks);
+    }
+
+    /** It is asked again only when there is something new. */
+    void absent(Peer peer) {
+        peer.absent = true;
+        peer.commit = state.slot;
+        peer.index = -1;
+    }
+
+    /** Follows a change of the membership, and tells the members at once. */
+    void reseat() {
+        if (seated != state.membership.version()) {
+            seated = state.membership.version();
+            peers.broadcast(status(false));
+            Map<String, String> addresses = new LinkedHashMap<>();
+            for (Membership.Era era : state.membership.eras()) {
+                era.config().seats().forEach(seat -> addresses.put(seat.name(), seat.address()));
+            }
+            peers.seat(addresses);
+            for (Peer peer : peers.all()) {
+                if (peer.isMember && peer.commit < 0 && peer.contact.reachable) {
+                    peers.send(peer, status(true));
+                }
+            }
+        }
+    }
+
+    /** The leader seats a member that is joining or has a new disk, when it has what was applied at the last tick. */
+    private void seatIfCaughtUp(Peer peer) {
+        if (peer.commit >= slotAtTick && lacksSeat(peer) && election.isSelf(state.membership.driver())) {
+            proposals.add(new Part.Seated(peer.name(), peer.contact.disk));
+        }
+    }
+
+    private boolean lacksSeat(Peer peer) {
+        Membership.Era latest = state.membership.latest();
+        Seat seat = latest.config().seat(peer.name());
+        return seat != null
+                && (!peer.holds(seat)
+                        || (seat.role() == Seat.Role.JOINING
+                                && host.protocol
+                                        .refuses(latest.voters().size() + 1)
+                                        .isEmpty()));
+    }
+
+    /** The leader sends the value of the next slot to the members that took no part in it. */
+    void teachLearners(Batch value) {
+        Membership.Era era = state.membership.head();
+        if (election.isSelf(state.membership.driver())) {
+            for (Peer peer : peers.all()) {
+                if (peer.isMember && peer.isUp() && era.process(peer.name(), peer.contact.disk) < 0) {
+                    peers.send(peer, new Message.Decided(state.slot + 1, value), 0, true);
+                }
+            }
+        }
+    }
+
+    private long lowestCommit() {
+        long lowest = state.slot;
+        for (Peer peer : peers.all()) {
+            lowest = peer.isMember ? Math.min(lowest, peer.commit) : lowest;
+        }
+        return Math.max(lowest, 1);
+    }
+
+    /**
+     * The leader asks each member for its position until they agree, and each member asks the leader. A member that
+     * waits for something and misses the leader asks all. Says whether to go on.
+     */
+    boolean compare(boolean waits) {
+        Seat driver = state.membership.driver();
+        boolean leads = election.isSelf(driver);
+        boolean isAble = election.isAble(driver);
+        boolean asked = false;
+        for (Peer peer : peers.all()) {
+            boolean isDriver = peer.name().equals(driver.name());
+            boolean differs = peer.commit != state.slot;
+            boolean asks = leads
+                    ? differs || !isAble || (peer.isUp() && lacksSeat(peer))
+                    : isDriver ? differs || waits || !isAble : peer.commit == Peer.UNKNOWN || !isAble;
+            if (asks && peer.isMember && peer.contact.reachable) {
+                peers.send(peer, status(true));
+                asked = true;
+            }
+        }
+        return asked || (leads && (!isAble || touchedElsewhere > state.slot));
+    }
+
+    /** The highest index that any member is known to have applied. */
+    long highestIndex() {
+        return peers.all().stream().mapToLong(peer -> peer.index).reduce(state.index, Math::max);
+    }
+
+    List<Position.Member> members(boolean isRunning) {
+        List<Position.Member> members = new ArrayList<>();
+        for (Seat seat : state.isBlank()
+                ? List.<Seat>of()
+                : state.membership.latest().config().seats()) {
+            Peer peer = seat.name().equals(host.name) ? null : peers.get(seat.name());
+            members.add(
+                    peer == null
+                            ? new Position.Member(seat, isRunning, state.index, election.isSelf(seat))
+                            : new Position.Member(seat, peer.isUp(), peer.index, seat.disk() != 0 && peer.holds(seat)));
+        }
+        return members;
+    }
+}
