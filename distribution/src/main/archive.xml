@@ -32,6 +32,7 @@
         <include>protocols/src/main/java/dev/**</include>
         <include>protocols/src/test/java/**/Broken*.java</include>
         <include>specs/src/main/java/dev/earshot/specs/Consensus.java</include>
+        <include>replicated-log/src/main/java/dev/earshot/log/protocol/SlotPaxos.java</include>
       </includes>
       <!-- what trying the examples in a clone leaves behind; some of it is private keys -->
       <excludes>
