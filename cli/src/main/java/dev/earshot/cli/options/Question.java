@@ -74,7 +74,8 @@ public abstract class Question implements Command {
     }
 
     private void print(Console console, Answer answer) {
-        boolean nested = spec.parent() != null && spec.parent().parent() != null;
+        // log status is not status; experiment compare is released as compare
+        boolean nested = spec.parent() != null && spec.parent().name().equals("log");
         console.out().print(format.write(nested ? spec.parent().name() + "-" + spec.name() : spec.name(), answer));
         console.out().flush();
         if (interrupted) {
