@@ -26,6 +26,7 @@ public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
     public static final List<Strategy> TABLE = List.of(
             new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.BY_SOLVER),
             new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.SPLIT),
+            new Strategy(Stage.SHORT, QUORUMS, Premises.ALL, Cases.SPLIT),
             new Strategy(Stage.SHORT, LEAN, Premises.ALL, Cases.SPLIT),
             new Strategy(Stage.SHORT, NARROW, Premises.NEEDED, Cases.SPLIT),
             new Strategy(Stage.SHORT, SENDERS, Premises.NEEDED, Cases.SPLIT),
@@ -34,7 +35,6 @@ public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
             new Strategy(Stage.SHORT, TRIPLES, Premises.NEEDED, Cases.SPLIT),
             new Strategy(Stage.SHORT, EAGER, Premises.NEEDED, Cases.SPLIT),
             new Strategy(Stage.SHORT, SENDERS, Premises.ALL, Cases.SPLIT),
-            new Strategy(Stage.SHORT, QUORUMS, Premises.ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, NARROW, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, SENDERS, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, LEAN, Premises.NEEDED_OR_ALL, Cases.SPLIT),
