@@ -21,7 +21,7 @@ public enum Check {
     PROGRESS,
     /** An idle log sends nothing. */
     SILENCE,
-    /** One paused member or one one-way partition changes the leader at most once. */
+    /** One paused member, stalled disk or one-way partition changes the leader once at most, if it involves it. */
     STABLE_LEADER,
     /** Commands complete within two timeouts after the leader's crash. */
     FAILOVER

@@ -16,6 +16,10 @@ enum Fault {
     CRASH_OF_ALL,
     CRASH_AFTER_SEND,
     SHUTDOWN,
+    /** A member closes one log, and goes on for a while. */
+    CLOSED_LOG,
+    /** A member runs for a while before it opens its logs. */
+    LATE_OPEN,
     PAUSE,
     /** Clocks run at the extreme rates that the settings allow. */
     DRIFT,

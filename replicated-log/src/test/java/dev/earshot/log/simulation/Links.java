@@ -80,7 +80,7 @@ final class Links {
             carry(from, to, frame);
             if (strikes(Fault.DUPLICATION)) {
                 world.count(Event.FRAME_DUPLICATED);
-                world.time.after(world.between(Scenario.MILLI, 2 * Scenario.TIMEOUT), () -> deliver(from, to, frame));
+                world.time.after(world.between(Scenario.MILLI, 2 * Scenario.TIMEOUT), () -> to.receive(from, frame));
             }
         }
     }
@@ -101,14 +101,7 @@ final class Links {
         } else {
             lastArrival[from.number][to.number] = now + delay;
         }
-        world.time.after(delay, () -> deliver(from, to, frame));
-    }
-
-    private static void deliver(Machine from, Machine to, Frame frame) {
-        Member member = to.member();
-        if (member != null) {
-            member.receive(from.name, frame);
-        }
+        world.time.after(delay, () -> to.receive(from, frame));
     }
 
     private boolean strikes(Fault fault) {

@@ -1,5 +1,6 @@
 package dev.earshot.log.simulation;
 
+import dev.earshot.log.message.Frame;
 import dev.earshot.log.store.DiskStore;
 import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.SimulatedVolume;
@@ -45,9 +46,16 @@ final class Machine {
         this.volume = new SimulatedVolume(world.random.nextLong());
     }
 
+    /** The member that runs, once it has opened its logs. */
     @Nullable
     Member member() {
-        return member;
+        return member == null || member.isOpening() ? null : member;
+    }
+
+    void receive(Machine from, Frame frame) {
+        if (member != null) {
+            member.receive(from.name, frame);
+        }
     }
 
     String address() {

@@ -31,6 +31,7 @@ final class Member implements Ports, SlotObserver {
     private final long born;
     private final Map<String, Replica> replicas = new HashMap<>();
     private final Map<String, KeyValues> states = new HashMap<>();
+    private final Set<String> closed = new HashSet<>();
     private final Set<String> located = new HashSet<>();
     private final List<Runnable> diskWork = new ArrayList<>();
     private final List<Runnable> whilePaused = new ArrayList<>();
@@ -61,8 +62,28 @@ final class Member implements Ports, SlotObserver {
             store = machine.openStore(this);
             host = new Host(
                     name(), founders, scenario.settings(), scenario.algorithm().protocol(), store, this, this);
+        });
+        if (scenario.has(Fault.LATE_OPEN) && world.oneIn(3)) {
+            world.count(Event.LOG_OPENED_LATE);
+            world.time.after(world.between(Scenario.MILLI, Scenario.TIMEOUT), this::openLogs);
+        } else {
+            openLogs();
+        }
+    }
+
+    private void openLogs() {
+        run(() -> {
             world.ledgers.forEach(this::open);
             opening = false;
+        });
+    }
+
+    void close(Ledger ledger) {
+        run(() -> {
+            world.trace(name(), () -> "closes " + ledger);
+            world.count(Event.LOG_CLOSED);
+            closed.add(ledger.log);
+            replica(ledger).close();
         });
     }
 
@@ -231,7 +252,7 @@ final class Member implements Ports, SlotObserver {
             return;
         }
         for (Replica replica : host.replicas()) {
-            if (replica.stopped() != null) {
+            if (replica.stopped() != null && !closed.contains(replica.name())) {
                 world.violate(Check.NO_FAILURE, "at " + this + ", " + replica.stopped(), null);
             }
         }
@@ -249,7 +270,7 @@ final class Member implements Ports, SlotObserver {
             if (!machine.mayFail()) {
                 world.violate(Check.NO_FAILURE, this + " fails on a sound disk: " + e.getMessage(), e);
             }
-            if (!opening) {
+            if (host != null) {
                 host.stop(e.getMessage());
             }
             machine.diskFailed();

@@ -18,6 +18,7 @@ final class Nemesis {
             Fault.REORDERING,
             Fault.LONG_DELAY,
             Fault.DRIFT,
+            Fault.LATE_OPEN,
             Fault.ROUGH_FOUNDING,
             Fault.SECOND_FOUNDING);
 
@@ -25,7 +26,7 @@ final class Nemesis {
     private final Workload workload;
     private final List<Fault> strikes;
     private int partitions;
-    private boolean healed;
+    private long end;
 
     Nemesis(World world, Workload workload) {
         this.world = world;
@@ -36,6 +37,7 @@ final class Nemesis {
     }
 
     void begin(long duration) {
+        end = world.time.now() + duration;
         world.links.beginNoise();
         if (strikes.isEmpty()) {
             return;
@@ -44,7 +46,7 @@ final class Nemesis {
             world.time.after(at, () -> world.operators.forEach(Operator::settle));
         }
         if (world.scenario.has(Fault.ROUGH_FOUNDING)) {
-            world.time.after(world.random.nextLong(4 * world.scenario.latency()), this::strike);
+            strikeSoon(target(), duration());
         }
         for (long i = world.random.nextInt(1, 4) * duration / Scenario.TIMEOUT; i > 0; i--) {
             world.time.after(world.random.nextLong(duration), this::strikeUnderLoad);
@@ -53,7 +55,6 @@ final class Nemesis {
 
     void heal() {
         world.trace("", () -> "healing");
-        healed = true;
         world.links.endNoise();
         world.links.mend();
         for (Machine machine : world.machines) {
@@ -66,24 +67,33 @@ final class Nemesis {
 
     /** A fault matters most while something is under way, such as the answer to another fault. */
     private void strikeUnderLoad() {
-        workload.burst();
-        world.time.after(world.between(Scenario.MILLI / 20, Scenario.TIMEOUT / 8), this::strike);
+        Machine target = target();
+        long duration = duration();
+        if (world.oneIn(2)) {
+            workload.watch(target, Math.min(duration, end - world.time.now()));
+        } else {
+            workload.burst();
+        }
+        strikeSoon(target, duration);
     }
 
-    private void strike() {
-        if (healed) {
-            return;
-        }
-        Machine target = world.oneIn(2) ? world.anyOf(world.operators).leader() : world.anyOf(world.machines);
-        long duration =
-                world.oneIn(3) ? world.between(Scenario.MILLI, Scenario.TIMEOUT) : world.about(2 * Scenario.TIMEOUT);
-        if (world.oneIn(3)) {
-            workload.watch(target, duration);
-        }
-        strike(world.anyOf(strikes), target, duration);
-        if (world.oneIn(5)) {
-            world.time.after(world.between(Scenario.MILLI / 20, Scenario.TIMEOUT / 8), this::strike);
-        }
+    private void strikeSoon(Machine target, long duration) {
+        world.time.after(world.between(world.scenario.latency() / 4, Scenario.TIMEOUT / 8), () -> {
+            if (world.time.now() < end) {
+                strike(world.anyOf(strikes), target, duration);
+                if (world.oneIn(4)) {
+                    strikeSoon(target(), duration());
+                }
+            }
+        });
+    }
+
+    private Machine target() {
+        return world.oneIn(2) ? world.anyOf(world.operators).leader() : world.anyOf(world.machines);
+    }
+
+    private long duration() {
+        return world.oneIn(3) ? world.between(Scenario.MILLI, Scenario.TIMEOUT) : world.about(2 * Scenario.TIMEOUT);
     }
 
     private void strike(Fault fault, Machine target, long duration) {
@@ -101,6 +111,12 @@ final class Nemesis {
             case SHUTDOWN -> {
                 if (member != null && world.scenario.durable()) {
                     member.shutDown();
+                }
+            }
+            case CLOSED_LOG -> {
+                if (member != null && world.scenario.durable()) {
+                    member.close(world.anyOf(world.ledgers));
+                    world.time.after(Math.min(duration, end - world.time.now()), member::shutDown);
                 }
             }
             case PAUSE -> {
@@ -171,7 +187,7 @@ final class Nemesis {
         }
     }
 
-    private boolean canSpareDiskOf(Machine machine) {
+    boolean canSpareDiskOf(Machine machine) {
         return world.operators.stream().allMatch(operator -> operator.canSpareDiskOf(machine));
     }
 

@@ -34,7 +34,7 @@ final class Operator {
     Position view() {
         for (Machine machine : world.machines) {
             Member member = machine.member();
-            if (member != null && !member.isOpening()) {
+            if (member != null) {
                 Position position = member.replica(ledger).position();
                 if (position.slot() >= view.slot() && !position.members().isEmpty()) {
                     view = position;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The end of each run: without faults, each member answers, all catch up and take their seats, and fall silent. */
 final class Recovery {
     private static final long LIMIT = 12 * Scenario.TIMEOUT;
-    private static final long SILENCE = 5 * Scenario.TIMEOUT / 4;
+    private static final long SILENCE = Scenario.TIMEOUT;
 
     private record Probe(Member member, Ledger ledger) {}
 
@@ -22,9 +22,23 @@ final class Recovery {
     /** Whether the member has answered a command and then a read. */
     private final Map<Probe, Boolean> probes = new HashMap<>();
 
+    private @Nullable Machine down;
+
     Recovery(World world, Workload workload) {
         this.world = world;
         this.workload = workload;
+    }
+
+    /** The others answer while this machine, which the logs can spare, stays down. */
+    void runWithout(Machine machine) {
+        boolean wasInService = machine.inService;
+        machine.retire();
+        down = machine;
+        await(Check.PROGRESS, this::unsettled);
+        world.count(Event.PROGRESS_WITHOUT_ONE);
+        down = null;
+        machine.inService = wasInService;
+        machine.start();
     }
 
     void run() {
@@ -85,6 +99,9 @@ final class Recovery {
     private @Nullable String tend(Operator operator, Seat seat, Position view) {
         Machine machine = world.machine(seat.name());
         Member member = machine.member();
+        if (machine.equals(down)) {
+            return null;
+        }
         if (member == null) {
             machine.inService = true;
             machine.start();

@@ -39,18 +39,20 @@ record Scenario(
         SWARM,
         LEADER_CRASH,
         ONE_PAUSED_MEMBER,
+        ONE_STALLED_DISK,
         ONE_ONE_WAY_PARTITION
     }
 
     static Scenario of(SplittableRandom random) {
-        Plot plot = random.nextInt(10) > 0 ? Plot.SWARM : Plot.values()[random.nextInt(1, 4)];
+        Plot plot = random.nextInt(16) > 0 ? Plot.SWARM : Plot.values()[random.nextInt(1, 5)];
         Algorithm algorithm = random.nextInt(8) > 0 ? Algorithm.SLOT_PAXOS : Algorithm.values()[random.nextInt(1, 3)];
-        int founders = random.nextInt(100) == 0 ? 7 : (int) pick(random, 1, 2, 3, 3, 3, 3, 3, 3, 3, 4, 5);
+        int founders =
+                random.nextInt(200) == 0 ? 7 : (int) pick(random, 1, 1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 5);
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         if (plot == Plot.SWARM) {
             int odds = random.nextInt(2, 7);
             for (Fault fault : Fault.values()) {
-                if (random.nextInt(fault == Fault.SESSION_FLOOD ? 400 : odds) == 0) {
+                if (random.nextInt(fault == Fault.SESSION_FLOOD ? 800 : odds) == 0) {
                     faults.add(fault);
                 }
             }
@@ -62,19 +64,21 @@ record Scenario(
                 plot,
                 algorithm,
                 founders,
-                faults.contains(Fault.MEMBERSHIP) || faults.contains(Fault.SECOND_FOUNDING) ? random.nextInt(1, 3) : 0,
-                random.nextInt(12) > 0 ? 1 : random.nextInt(2, 4),
-                random.nextInt(6) > 0,
+                faults.contains(Fault.MEMBERSHIP) || faults.contains(Fault.SECOND_FOUNDING)
+                        ? (int) pick(random, 1, 1, 2)
+                        : 0,
+                random.nextInt(16) > 0 ? 1 : random.nextInt(2, 4),
+                random.nextInt(4) > 0,
                 faults,
                 new Settings(
                         TIMEOUT,
                         pick(random, 2, 5, 8) * TIMEOUT,
                         pick(random, 1, 1, 30) / 100.0,
                         large ? 1 << 20 : pick(random, 100, 600, 2000, 1 << 20)),
-                (random.nextInt(100) == 0 ? random.nextInt(10, 30) : pick(random, 1, 2, 2, 3, 4)) * TIMEOUT,
+                (random.nextInt(200) == 0 ? random.nextInt(10, 30) : pick(random, 1, 1, 2, 2, 3)) * TIMEOUT,
                 pick(random, MILLI / 10, MILLI, plot == Plot.SWARM ? 30 * MILLI : 5 * MILLI),
                 pick(random, MILLI / 10, 2 * MILLI, plot == Plot.SWARM ? 40 * MILLI : 5 * MILLI),
-                large ? Limits.COMMAND - 100 : (int) pick(random, 0, 0, 0, 0, 100, 3000),
+                large ? Limits.COMMAND - 100 : (int) pick(random, 0, 0, 0, 0, 0, 0, 100, 3000),
                 random.nextInt(300) == 0 ? 2 * Limits.PIECE : 0);
     }
 

@@ -1,6 +1,7 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.history.Operation;
+import dev.earshot.log.replica.Position;
 import dev.earshot.log.slot.SlotObserver;
 import java.util.List;
 import java.util.Set;
@@ -57,15 +58,28 @@ public final class Simulation {
      * @throws Violation if a check fails
      */
     public void run() {
+        try {
+            play();
+        } catch (RuntimeException e) {
+            throw new Violation(world.seed, Check.NO_FAILURE, e.toString(), e);
+        }
+    }
+
+    private void play() {
         world.trace("", () -> "seed " + world.seed + ": " + scenario);
         start();
         switch (scenario.plot()) {
             case SWARM -> swarm();
             case LEADER_CRASH -> crashLeader();
-            case ONE_PAUSED_MEMBER, ONE_ONE_WAY_PARTITION -> disturbOne();
+            case ONE_PAUSED_MEMBER, ONE_STALLED_DISK, ONE_ONE_WAY_PARTITION -> disturbOne();
         }
         nemesis.heal();
-        new Recovery(world, workload).run();
+        Recovery recovery = new Recovery(world, workload);
+        Machine spared = world.oneIn(2) ? world.anyOf(world.operators).leader() : world.anyOf(world.machines);
+        if (world.oneIn(6) && nemesis.canSpareDiskOf(spared)) {
+            recovery.runWithout(spared);
+        }
+        recovery.run();
     }
 
     private void start() {
@@ -116,50 +130,65 @@ public final class Simulation {
     }
 
     private void crashLeader() {
-        world.ledgers.forEach(ledger -> workload.write(world.machines.get(0).member(), ledger, ok -> {}));
         warmUp();
         Operator operator = world.anyOf(world.operators);
         Machine leader = operator.leader();
         leader.crash();
-        Set<String> waiting = new TreeSet<>();
-        for (Machine machine : world.machines) {
-            if (!machine.equals(leader)) {
-                waiting.add(machine.name);
-                workload.write(machine.member(), operator.ledger, ok -> waiting.remove(ok ? machine.name : ""));
-            }
-        }
-        world.check(
-                world.runUntil(waiting::isEmpty, 2 * TIMEOUT),
-                Check.FAILOVER,
-                () -> "two timeouts after the crash of " + leader + ", " + waiting + " have no answer");
+        expectAnswers(List.of(leader), operator.ledger, 2 * TIMEOUT, Check.FAILOVER);
         world.count(Event.FAILOVER_TIMED);
     }
 
     private void disturbOne() {
         warmUp();
         Machine target = world.oneIn(2) ? world.anyOf(world.operators).leader() : world.anyOf(world.machines);
-        List<Long> epochs = world.operators.stream()
-                .map(operator -> operator.view().epoch())
-                .toList();
-        long duration = world.about(4 * TIMEOUT);
+        List<Position> before = world.operators.stream().map(Operator::view).toList();
+        long duration = 3 * TIMEOUT + world.random.nextLong(TIMEOUT);
         workload.begin(duration);
+        workload.watch(target, duration);
+        List<Machine> involved = disturb(target, duration);
+        world.run(2 * TIMEOUT);
+        expectAnswers(involved, world.anyOf(world.ledgers), TIMEOUT, Check.PROGRESS);
+        world.run(TIMEOUT);
+        world.links.mend();
+        world.run(3 * TIMEOUT / 2);
+        for (int i = 0; i < before.size(); i++) {
+            long changes = world.operators.get(i).view().epoch() - before.get(i).epoch();
+            int most = involved.contains(world.machine(before.get(i).leader())) ? 1 : 0;
+            world.check(changes <= most, Check.STABLE_LEADER, () -> "the leader has changed " + changes + " times");
+        }
+        world.count(Event.STABILITY_CHECKED);
+    }
+
+    /** Returns the machines that the fault involves. */
+    private List<Machine> disturb(Machine target, long duration) {
         if (scenario.plot() == Scenario.Plot.ONE_PAUSED_MEMBER) {
             target.member().pause(duration);
+        } else if (scenario.plot() == Scenario.Plot.ONE_STALLED_DISK) {
+            target.stallDisk(duration);
         } else if (world.oneIn(2)) {
             nemesis.partition(Fault.ONE_WAY_PARTITION, target, duration);
         } else {
-            Machine other = world.machines.get(
-                    (target.number + world.random.nextInt(1, scenario.founders())) % scenario.founders());
+            Machine other = world.anotherThan(target);
             boolean outward = world.oneIn(2);
             world.links.cut(outward ? target : other, outward ? other : target);
+            return List.of(target, other);
         }
-        world.run(duration);
-        world.links.mend();
-        world.run(3 * TIMEOUT / 2);
-        for (int i = 0; i < epochs.size(); i++) {
-            long changes = world.operators.get(i).view().epoch() - epochs.get(i);
-            world.check(changes <= 1, Check.STABLE_LEADER, () -> "the leader has changed " + changes + " times");
+        return List.of(target);
+    }
+
+    private void expectAnswers(List<Machine> except, Ledger ledger, long limit, Check check) {
+        Set<String> waiting = new TreeSet<>();
+        for (Machine machine : world.machines) {
+            if (!except.contains(machine)) {
+                waiting.add(machine.name);
+                workload.write(
+                        machine.member(), ledger, ok -> waiting.removeIf(name -> ok && name.equals(machine.name)));
+            }
         }
-        world.count(Event.STABILITY_CHECKED);
+        world.check(
+                world.runUntil(waiting::isEmpty, limit),
+                check,
+                () -> "without " + except + ", " + waiting + " have no answer within " + limit / Scenario.MILLI
+                        + " ms");
     }
 }

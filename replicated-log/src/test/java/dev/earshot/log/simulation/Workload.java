@@ -33,7 +33,7 @@ final class Workload {
 
     /** Calls for this long, in bursts. */
     void begin(long duration) {
-        for (long i = world.random.nextInt(1, 5) * duration / Scenario.TIMEOUT; i > 0; i--) {
+        for (long i = world.random.nextInt(1, 4) * duration / Scenario.TIMEOUT; i > 0; i--) {
             world.time.after(world.random.nextLong(duration), this::burst);
         }
     }
@@ -49,14 +49,17 @@ final class Workload {
         }
     }
 
-    /** For this long, reads at the machine and writes at the others, which is how a stale leader shows. */
+    /** For this long, reads at the machine whenever a write has completed at another, which is how a stale leader shows. */
     void watch(Machine machine, long duration) {
         Ledger ledger = world.anyOf(world.ledgers);
-        Machine other = world.anyOf(world.machines);
-        read(machine.member(), ledger, world.random.nextInt(100) < leasePercent, ok -> {});
-        world.time.after(
-                duration / 2 + world.random.nextLong(duration / 2),
-                () -> write(other.member(), ledger, ok -> read(machine.member(), ledger, world.oneIn(2), done -> {})));
+        Machine other = world.anotherThan(machine);
+        boolean byLease = world.random.nextInt(100) < leasePercent;
+        long interval = world.about(Scenario.TIMEOUT / 2);
+        read(machine.member(), ledger, byLease, ok -> {});
+        for (long at = interval; at < duration; at += interval) {
+            world.time.after(
+                    at, () -> write(other.member(), ledger, ok -> read(machine.member(), ledger, byLease, done -> {})));
+        }
     }
 
     /** A call that has neither completed nor died with its member. */

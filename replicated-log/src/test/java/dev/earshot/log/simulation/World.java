@@ -46,6 +46,12 @@ final class World {
         return machines.get(Integer.parseInt(name, 1, name.length(), 10));
     }
 
+    /** Another founder, if there is one. */
+    Machine anotherThan(Machine machine) {
+        int n = scenario.founders();
+        return machines.get((machine.number + random.nextInt(1, Math.max(2, n))) % n);
+    }
+
     Ledger ledger(String log) {
         return ledgers.get(log.charAt(log.length() - 1) - '0');
     }
