@@ -1,5 +1,6 @@
 package dev.earshot.cli.log;
 
+import dev.earshot.cli.log.experiment.LogExperimentCommand;
 import dev.earshot.cli.options.Help;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -7,8 +8,14 @@ import picocli.CommandLine.Mixin;
 /** The family of commands for the replicated log. */
 @Command(
         name = "log",
-        description = "Run a key-value store on the replicated log, and show or change its members.",
-        subcommands = {LocalCommand.class, ServeCommand.class, LogStatusCommand.class, MembersCommand.class})
+        description = "Run a key-value store on the replicated log, manage its members, or compare protocols.",
+        subcommands = {
+            LocalCommand.class,
+            ServeCommand.class,
+            LogStatusCommand.class,
+            MembersCommand.class,
+            LogExperimentCommand.class
+        })
 public final class LogCommand {
     @Mixin
     Help help = new Help();

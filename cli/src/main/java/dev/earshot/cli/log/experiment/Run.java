@@ -1,0 +1,172 @@
+package dev.earshot.cli.log.experiment;
+
+import dev.earshot.cli.console.InputException;
+import dev.earshot.log.data.Seat;
+import dev.earshot.log.session.Failure;
+import dev.earshot.log.session.Request;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.statistics.Quantiles;
+import dev.earshot.specs.Pid;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.DoubleStream;
+
+/** One seeded run of a group. Its client sits at the leader, and moves to the next member if that crashes. */
+final class Run {
+    private static final int MOST_COMMANDS = 1_000_000;
+    private static final int MOST_INSTANT_ANSWERS = 1000;
+    private static final int TIMEOUTS_TO_WAIT = 100;
+    private static final byte[] COMMAND = new byte[16];
+    private static final double MILLI = 1e6;
+
+    final Conditions conditions;
+    final SlotProtocol protocol;
+    final Timeline time = new Timeline();
+    final Agreement agreement = new Agreement();
+    final List<Member> members = new ArrayList<>();
+    long messages;
+    long syncs;
+
+    private final SplittableRandom arrivals;
+    private final Set<Command> waiting = new LinkedHashSet<>();
+    private final DoubleStream.Builder latencies = DoubleStream.builder();
+    private int contact;
+    private int sent;
+    private int instantAnswers;
+    private boolean isLoaded;
+    private boolean hasLeader;
+    private long watchedAt;
+    private long leaderless;
+
+    Run(Conditions conditions, SlotProtocol protocol, long seed) {
+        this.conditions = conditions;
+        this.protocol = protocol;
+        SplittableRandom random = new SplittableRandom(seed);
+        arrivals = random.split();
+        Faults faults = Faults.seeded(random.nextLong()).network(conditions.network());
+        for (int p = 0; p < conditions.n(); p++) {
+            members.add(new Member(this, p, faults.from(Pid.of(p), conditions.n()), random.split()));
+        }
+    }
+
+    /** Runs it, once. It ends early if {@link #agreement} is broken. */
+    Map<Metric, Double> measure() {
+        long patience = TIMEOUTS_TO_WAIT * conditions.timeout();
+        if (!time.run(patience, () -> members.stream().allMatch(member -> member.replica.leader() != null))) {
+            throw new InputException("the members do not found the log within " + TIMEOUTS_TO_WAIT
+                    + " timeouts; lower --loss or --delay, or raise --timeout");
+        }
+        watchLeader();
+        messages = 0;
+        syncs = 0;
+        leaderless = 0;
+        beginLoad();
+        time.run(conditions.duration(), () -> agreement.brokenIn.isPresent());
+        isLoaded = false;
+        watchLeader();
+        double answered = sent - waiting.size();
+        Map<Metric, Double> measured = new EnumMap<>(Metric.class);
+        measured.put(Metric.THROUGHPUT, answered * 1e9 / conditions.duration());
+        measured.put(Metric.MESSAGES, messages == 0 ? 0 : messages / answered);
+        measured.put(Metric.SYNCS, syncs == 0 ? 0 : syncs / answered);
+        measured.put(Metric.LEADERLESS, leaderless / MILLI);
+
+        // leaving out the commands that still wait would hide the slowest
+        time.run(patience, () -> waiting.isEmpty() || agreement.brokenIn.isPresent());
+        waiting.forEach(command -> latencies.add(Double.POSITIVE_INFINITY));
+        Quantiles quantiles = Quantiles.of(latencies.build().toArray());
+        measured.put(Metric.MEDIAN, quantiles.at(0.5));
+        measured.put(Metric.P99, quantiles.at(0.99));
+        measured.put(Metric.LONGEST, quantiles.at(1));
+        return measured;
+    }
+
+    private void beginLoad() {
+        isLoaded = true;
+        conditions.crash().ifPresent(when -> time.after(when, this::crashLeader));
+        int atOnce = conditions.load().rate() > 0 ? 1 : conditions.load().window();
+        for (int i = 0; i < atOnce; i++) {
+            arrive();
+        }
+    }
+
+    private void arrive() {
+        if (!isLoaded) {
+            return;
+        }
+        if (++sent > MOST_COMMANDS
+                || (conditions.load().rate() == 0 && conditions.load().window() > MOST_COMMANDS)) {
+            throw new InputException("a run has more than " + MOST_COMMANDS + " commands, which is the limit; shorten"
+                    + " --duration, lower --load, or give --delay or --sync more time");
+        }
+        if (instantAnswers > MOST_INSTANT_ANSWERS && conditions.load().rate() == 0) {
+            throw new InputException("commands take no time, so a run would never end; give --delay or --sync some"
+                    + " time, or --load a rate");
+        }
+        Command command = new Command();
+        waiting.add(command);
+        submit(command);
+        if (conditions.load().rate() > 0) {
+            time.after(conditions.load().untilNext(arrivals), this::arrive);
+        }
+    }
+
+    private void submit(Command command) {
+        Seat leader = members.get(contact).replica.leader();
+        if (leader != null && !members.get(Member.number(leader.name())).hasCrashed()) {
+            contact = Member.number(leader.name());
+        }
+        Member member = members.get(contact);
+        command.member = contact;
+        member.take(() -> member.replica.submit(command));
+    }
+
+    private void crashLeader() {
+        int leader = members.stream()
+                .filter(Member::leads)
+                .findFirst()
+                .map(members::indexOf)
+                .orElse(contact);
+        members.get(leader).crash();
+        watchLeader();
+        contact = (leader + 1) % members.size();
+        waiting.stream().filter(command -> command.member == leader).forEach(this::submit);
+    }
+
+    /** Counts the time in which no member leads. */
+    void watchLeader() {
+        leaderless += hasLeader ? 0 : time.now() - watchedAt;
+        watchedAt = time.now();
+        hasLeader = members.stream().anyMatch(Member::leads);
+    }
+
+    private final class Command implements Request {
+        private final long arrived = time.now();
+        int member;
+
+        @Override
+        public byte[] command() {
+            return COMMAND;
+        }
+
+        @Override
+        public void answered(long index, byte[] answer) {
+            waiting.remove(this);
+            instantAnswers = time.now() == arrived ? instantAnswers + 1 : 0;
+            latencies.add((time.now() - arrived) / MILLI);
+            if (conditions.load().rate() == 0) {
+                time.after(0, Run.this::arrive);
+            }
+        }
+
+        /** It stays among those that wait. */
+        @Override
+        public void failed(Failure failure, String message) {}
+    }
+}
