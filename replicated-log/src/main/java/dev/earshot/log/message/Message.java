@@ -70,7 +70,7 @@ public sealed interface Message {
      * The sender knows of no founding of the log.
      *
      * @param founders a hash of the founders that it was given
-     * @param echo the boot of the addressee, if this answers its message, or 0
+     * @param echo the lineage that follows from the disks of all founders, once it has heard from all; otherwise 0
      */
     record Blank(long founders, long echo) implements Message {}
 }

@@ -13,8 +13,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Founds a log when every founder has told this start of this member that it knows of no founding. A member that has
- * the log never says so. Neither two halves nor members with new disks can therefore found it a second time.
+ * Founds a log when every founder has said that it knows of no founding, and has named the same disks of all founders.
+ * A member that has the log never says so, and what it said before cannot name a disk that is newer. Neither two halves
+ * nor members with new disks can therefore found it a second time.
  */
 final class Founding {
     private final Host host;
@@ -24,6 +25,9 @@ final class Founding {
 
     /** The disks of the founders that are blank. */
     private final Map<String, Long> disks = new HashMap<>();
+
+    /** The lineage that each of the others expects from the disks that it knows, or 0. */
+    private final Map<String, Long> echoes = new HashMap<>();
 
     private long askAt;
     private int asked;
@@ -37,15 +41,16 @@ final class Founding {
         askAt = host.now();
     }
 
-    /** Asks the founders that have not answered, less and less often. */
+    /** Tells the other founders what this one knows, less and less often. */
     void ask() {
         if (host.now() - askAt < 0) {
             return;
         }
         askAt = host.now() + (host.settings.retry() << Math.min(asked++, 3));
+        Entry.Founded expected = expected();
         for (String name : host.founders.keySet()) {
-            if (!disks.containsKey(name)) {
-                peers.send(peers.get(name), new Message.Blank(founders, 0));
+            if (!name.equals(host.name)) {
+                peers.send(peers.get(name), new Message.Blank(founders, expected == null ? 0 : expected.lineage()));
             }
         }
     }
@@ -55,10 +60,12 @@ final class Founding {
         if (blank.founders() != founders) {
             return false;
         }
-        if (blank.echo() == 0) {
-            peers.send(from, new Message.Blank(founders, from.contact.boot));
-        } else if (blank.echo() == host.boot && host.founders.containsKey(from.name())) {
-            disks.put(from.name(), from.contact.disk);
+        if (host.founders.containsKey(from.name())) {
+            echoes.put(from.name(), blank.echo());
+            if (!Objects.equals(disks.put(from.name(), from.contact.disk), from.contact.disk)) {
+                askAt = host.now();
+                asked = 0;
+            }
         }
         return true;
     }
@@ -68,8 +75,16 @@ final class Founding {
         disks.remove(name);
     }
 
-    /** The founding, once all founders are blank. All who find one with the same disks find the same. */
+    /** The founding, once all founders expect it. */
     Entry.@Nullable Founded result() {
+        Entry.Founded expected = expected();
+        return expected != null && echoes.values().stream().allMatch(echo -> echo == expected.lineage())
+                ? expected
+                : null;
+    }
+
+    /** The founding that follows from the disks, once all are known. */
+    private Entry.@Nullable Founded expected() {
         if (disks.size() < host.founders.size()) {
             return null;
         }
