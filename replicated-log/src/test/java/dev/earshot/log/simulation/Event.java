@@ -17,6 +17,7 @@ public enum Event {
     SLOT_RESUMED,
     LATER_PHASE,
     TAKEOVER,
+    CHANGE_COMMITTED,
     SEAT_TAKEN,
     VOTER_ADDED,
     LEARNER_ADDED,

@@ -90,6 +90,7 @@ final class Ledger {
         for (Part part : value.parts()) {
             if (part instanceof Part.Seated || (part instanceof Chunk chunk && chunk.kind() == Chunk.Kind.CHANGE)) {
                 lastChange = slot;
+                world.count(Event.CHANGE_COMMITTED);
             }
             if (part instanceof Chunk chunk) {
                 if (!chunks.add(chunk.session() + chunk.number())) {

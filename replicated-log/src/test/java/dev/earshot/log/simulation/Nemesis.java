@@ -22,11 +22,24 @@ final class Nemesis {
             Fault.ROUGH_FOUNDING,
             Fault.SECOND_FOUNDING);
 
+    /** Moments at which a fault is likely to do harm. */
+    private static final List<Event> CUES = List.of(
+            Event.SLOT_DECIDED,
+            Event.SLOT_RESUMED,
+            Event.LATER_PHASE,
+            Event.TAKEOVER,
+            Event.CHANGE_COMMITTED,
+            Event.SEAT_TAKEN,
+            Event.SNAPSHOT_TAKEN,
+            Event.SNAPSHOT_INSTALLED,
+            Event.LEASE_READ);
+
     private final World world;
     private final Workload workload;
     private final List<Fault> strikes;
     private int partitions;
     private long end;
+    private int ambushes;
 
     Nemesis(World world, Workload workload) {
         this.world = world;
@@ -45,10 +58,19 @@ final class Nemesis {
         for (long at = 0; at < duration; at += Scenario.TIMEOUT / 4) {
             world.time.after(at, () -> world.operators.forEach(Operator::settle));
         }
+        List<Event> cues = List.of(world.anyOf(CUES), world.anyOf(CUES));
+        ambushes = world.random.nextInt(3);
+        world.listener = event -> {
+            if (ambushes > 0 && cues.contains(event) && world.oneIn(2)) {
+                ambushes--;
+                world.time.after(
+                        world.random.nextLong(2 * world.scenario.latency()), () -> strike(target(), duration()));
+            }
+        };
         if (world.scenario.has(Fault.ROUGH_FOUNDING)) {
             strikeSoon(target(), duration());
         }
-        for (long i = world.random.nextInt(1, 4) * duration / Scenario.TIMEOUT; i > 0; i--) {
+        for (long i = world.random.nextInt(1, 3) * duration / Scenario.TIMEOUT; i > 0; i--) {
             world.time.after(world.random.nextLong(duration), this::strikeUnderLoad);
         }
     }
@@ -78,14 +100,44 @@ final class Nemesis {
     }
 
     private void strikeSoon(Machine target, long duration) {
-        world.time.after(world.between(world.scenario.latency() / 4, Scenario.TIMEOUT / 8), () -> {
-            if (world.time.now() < end) {
-                strike(world.anyOf(strikes), target, duration);
-                if (world.oneIn(4)) {
-                    strikeSoon(target(), duration());
+        world.time.after(
+                world.between(world.scenario.latency() / 4, Scenario.TIMEOUT / 8), () -> strike(target, duration));
+    }
+
+    private void strike(Machine target, long duration) {
+        if (world.time.now() < end) {
+            strike(world.anyOf(strikes), target, duration);
+            if (world.oneIn(4)) {
+                strikeSoon(target(), duration());
+            }
+        }
+    }
+
+    /**
+     * Tempts the founders that have missed the founding to found again, with one that has lost its disk. The links
+     * change while the founders ask each other, and once more after the first commit.
+     */
+    void temptFounders() {
+        Machine first = world.machines.get(0);
+        long latency = world.scenario.latency();
+        world.time.after(0, () -> world.ledgers.forEach(ledger -> workload.write(first.member(), ledger, ok -> {})));
+        Machine late = world.anotherThan(first);
+        Machine lost = world.anotherThan(late);
+        world.time.after(world.random.nextLong(2 * latency), () -> world.links.cut(lost, late));
+        world.time.after(
+                world.random.nextLong(3 * latency), () -> world.machines.forEach(each -> world.links.cut(each, late)));
+        if (world.runUntil(() -> canSpareDiskOf(lost), Scenario.TIMEOUT / 2)) {
+            lost.replaceDisk();
+            world.links.mend();
+            for (Machine machine : world.machines) {
+                if (!machine.equals(lost)) {
+                    world.links.cut(machine, late);
                 }
             }
-        });
+            lost.start();
+            world.run(world.random.nextLong(Scenario.TIMEOUT / 2));
+        }
+        world.links.mend();
     }
 
     private Machine target() {

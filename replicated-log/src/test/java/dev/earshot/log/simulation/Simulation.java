@@ -98,6 +98,9 @@ public final class Simulation {
         }
         if (scenario.has(Fault.SECOND_FOUNDING)) {
             world.count(Event.SECOND_FOUNDING_TRIED);
+            if (rough && scenario.founders() > 2 && world.oneIn(2)) {
+                nemesis.temptFounders();
+            }
             nemesis.partition(Fault.PARTITION, world.anyOf(world.machines), world.between(Scenario.MILLI, 2 * TIMEOUT));
         }
         if (!rough) {

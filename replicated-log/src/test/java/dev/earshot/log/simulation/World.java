@@ -23,6 +23,7 @@ final class World {
     final Links links;
     final long[] counts = new long[Event.values().length];
     final @Nullable Function<String, SlotObserver> observers;
+    Consumer<Event> listener = event -> {};
     private final @Nullable Consumer<String> trace;
     private @Nullable Violation violation;
 
@@ -76,6 +77,7 @@ final class World {
 
     void count(Event event) {
         counts[event.ordinal()]++;
+        listener.accept(event);
     }
 
     void trace(String who, Supplier<String> what) {
