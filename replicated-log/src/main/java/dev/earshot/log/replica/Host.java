@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * memory. One thread calls it: any inputs, and then {@link #step}.
  */
 public final class Host {
-    /** How long the news of a decision may wait for a frame to ride on, in nanoseconds. */
-    private static final long LINGER = 1_000_000;
+    /** How long a message that no answer waits for may wait for a frame to ride on, in nanoseconds. */
+    private static final long LINGER = 4_000_000;
 
     private static final List<Message> ABSENT = List.of(new Message.Absent());
 
@@ -279,7 +279,7 @@ public final class Host {
         contact.urgent |= !mayWait;
         if (mayWait && !lingers) {
             lingers = true;
-            lingersUntil = now + LINGER;
+            lingersUntil = now + Math.min(LINGER, settings.retry() / 4);
         }
     }
 

@@ -30,6 +30,9 @@ final class Peer {
     /** Until then it is told of decisions at once, because it has passed on a command or asked for a read. */
     long eagerUntil;
 
+    /** The last slot in which its message came before the decision. */
+    long helpedIn;
+
     Peer(Contact contact, Peers owner, long now) {
         this.contact = contact;
         this.owner = owner;

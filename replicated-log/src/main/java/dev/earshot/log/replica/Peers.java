@@ -1,5 +1,7 @@
 package dev.earshot.log.replica;
 
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Limits;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.message.Packet;
 import java.util.ArrayList;
@@ -81,6 +83,22 @@ final class Peers {
         for (Peer peer : all) {
             if (peer.isMember && peer.contact.reachable) {
                 send(peer, message);
+            }
+        }
+    }
+
+    /** Replaces the proposal of a slot, and what follows it, by the decision, if it has not left yet. */
+    void overtake(Peer to, long slot, Batch value) {
+        List<Message> outbox = to.outbox;
+        // behind it are at most the proposals and decisions of one window
+        for (int i = Math.max(0, outbox.size() - 3 * Limits.WINDOW); i < outbox.size(); i++) {
+            if (outbox.get(i) instanceof Message.Said said
+                    && said.slot() == slot
+                    && host.protocol.isFirstProposal(said.round())) {
+                outbox.set(i, new Message.Decided(slot, value));
+                outbox.subList(i, outbox.size())
+                        .removeIf(it -> it instanceof Message.Said later && later.slot() == slot);
+                return;
             }
         }
     }

@@ -126,6 +126,8 @@ final class Progress {
             for (Peer peer : peers.all()) {
                 if (peer.isMember && peer.isUp() && era.process(peer.name(), peer.contact.disk) < 0) {
                     peers.send(peer, new Message.Decided(state.slot + 1, value), 0, true);
+                } else {
+                    peers.overtake(peer, state.slot + 1, value);
                 }
             }
         }

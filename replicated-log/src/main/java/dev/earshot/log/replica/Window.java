@@ -47,7 +47,7 @@ final class Window {
         public void send(int to, Message message, long ticket, boolean mayWait) {
             Peer peer = peers.get(state.membership.at(number).voters().get(to).name());
             if (peer.contact.reachable) {
-                peers.send(peer, message, ticket, mayWait);
+                peers.send(peer, message, ticket, mayWait || (peer.helpedIn < lastHelped && isFirstProposal(message)));
             }
         }
 
@@ -84,6 +84,12 @@ final class Window {
 
     /** A restart would treat the slots up to here as forgotten, so a proposal for them need not wait for the disk. */
     private long forgettableThrough;
+
+    /**
+     * The last slot that others' messages have decided here. Those who helped in it get proposals at once. For the others
+     * a proposal may wait, and is most often replaced by the decision, which costs them no vote and no sync.
+     */
+    private long lastHelped;
 
     Window(Host host, Replica replica, State state, Peers peers, Promise promise) {
         this.host = host;
@@ -171,7 +177,12 @@ final class Window {
             process = begin(open);
             process.join(message instanceof Message.Offer offer ? offer.input() : host.takeover);
         }
+        boolean helps = process.decision() == null;
         process.receive(sender, message);
+        if (helps) {
+            from.helpedIn = Math.max(from.helpedIn, open.number);
+            lastHelped = process.decision() == null ? lastHelped : Math.max(lastHelped, open.number);
+        }
         if (message instanceof Message.Wake) {
             // another member drives the slot, and gets the time to finish
             open.dueAt = host.now()
@@ -179,6 +190,10 @@ final class Window {
                     + Math.floorMod(host.ports.random(), host.settings.timeout() / 2);
         }
         deliverEarly(open);
+    }
+
+    private boolean isFirstProposal(Message message) {
+        return message instanceof Message.Said said && host.protocol.isFirstProposal(said.round());
     }
 
     private static void keep(Open open, Early early) {

@@ -108,7 +108,8 @@ public final class SlotProtocol {
         return isOwn ? new SlotPaxos.Input<>(first, later) : first;
     }
 
-    boolean isFirstProposal(int round) {
+    /** Whether the round is that of a proposal which a majority can decide without the others. */
+    public boolean isFirstProposal(int round) {
         return isOwn && round == FIRST_PROPOSAL;
     }
 
