@@ -66,8 +66,17 @@ class InferCommandTest {
 
     @Tag("heavy")
     @Test
-    void a_claim_that_only_late_phases_break_is_left_open() throws IOException {
+    void a_claim_that_only_late_phases_break_is_refuted_by_a_long_run() throws IOException {
         Ran inferred = ran("infer", "phase() < 30 ? 0 : 1", "");
+
+        assertThat(inferred.exit()).as(inferred.both()).isEqualTo(1);
+        assertThat(inferred.out()).contains("REFUTED  Follow.agreement   n=2, 31 rounds, executed");
+    }
+
+    @Tag("heavy")
+    @Test
+    void a_claim_that_only_phases_beyond_all_searches_break_is_left_open() throws IOException {
+        Ran inferred = ran("infer", "phase() < 1000 ? 0 : 1", "");
 
         assertThat(inferred.exit()).as(inferred.both()).isEqualTo(2);
     }
