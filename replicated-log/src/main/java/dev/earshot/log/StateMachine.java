@@ -21,7 +21,8 @@ public interface StateMachine {
     void restore(InputStream in) throws IOException;
 
     /**
-     * Takes the time in the log, before the commands of each slot. It is the same at all members and never falls.
+     * Takes the time in the log, before the commands of each slot in which it has grown, and before {@link #restore}.
+     * It is the same at all members and never falls.
      *
      * @param millis since 1970, by the clock of the slot's proposer
      */

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 
 /** The state machine, as a {@link Replica} sees it. What it throws stops the replica. */
 public interface Application {
-    /** The time in the log, in milliseconds since 1970, before the commands of each slot. It never falls. */
+    /** The time in the log, in milliseconds since 1970, when it has grown and before a restore. */
     void advance(long millis);
 
     /** Applies a command, and returns its answer. */

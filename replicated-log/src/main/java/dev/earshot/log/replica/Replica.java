@@ -183,7 +183,7 @@ public final class Replica {
     void recover() {
         try {
             guarded(this::replay);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             stop("the log " + log + " could not be recovered: " + e.getMessage());
             throw e;
         }

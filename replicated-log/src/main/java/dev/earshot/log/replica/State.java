@@ -8,6 +8,7 @@ import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Part;
 import dev.earshot.log.session.SessionTable;
 import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.log.store.WatchedStream;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.MalformedException;
 import java.io.DataInputStream;
@@ -67,7 +68,7 @@ final class State {
             time = batch.time();
             try {
                 application.advance(time);
-            } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            } catch (Throwable e) {
                 throw new Halt("the state machine failed to advance its time", e);
             }
         }
@@ -111,7 +112,7 @@ final class State {
     private byte[] command(byte[] command) {
         try {
             return Objects.requireNonNullElse(application.apply(command), EMPTY);
-        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+        } catch (Throwable e) {
             throw new Halt("the state machine failed on the command with index " + (index + 1), e);
         }
     }
@@ -137,7 +138,7 @@ final class State {
     long digest() {
         try {
             return answersHash ^ application.digest();
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             throw new Halt("the state machine failed to give its digest", e);
         }
     }
@@ -150,7 +151,7 @@ final class State {
         Application.Capture user;
         try {
             user = application.snapshot();
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             throw new Halt("the state machine failed to take a snapshot", e);
         }
         return stream -> {
@@ -189,11 +190,15 @@ final class State {
         }
         membership.reset(eras);
         sessions.restore(in);
+        WatchedStream watched = new WatchedStream(stream);
         try {
-            application.restore(stream);
+            // the others did not get this call, so whatever it does to the state has to be replaced
             application.advance(time);
-        } catch (RuntimeException e) {
+            application.restore(watched);
+        } catch (Throwable e) {
+            watched.check();
             throw new Halt("the state machine failed to restore the snapshot of slot " + slot, e);
         }
+        watched.check();
     }
 }
