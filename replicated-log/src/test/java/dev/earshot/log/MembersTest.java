@@ -132,6 +132,22 @@ class MembersTest {
     }
 
     @Test
+    void the_only_founder_of_a_log_that_has_grown_joins_it_with_a_new_disk() {
+        try (LocalGroup group = steady().local(1)) {
+            ReplicatedLog<Journal> first = group.host(0).open("a", new Journal());
+            append(first, "a");
+            LogHost host = group.add();
+            ReplicatedLog<Journal> added = host.open("a", new Journal());
+            first.addVoter("p1", host.address()).join();
+            awaitSeat(added);
+            added.addLearner("p0", "").join();
+
+            assertThat(text(group.restart(0).open("a", new Journal()))).isEqualTo("a");
+            assertThat(append(group.open("b", Journal::new).get(0), "b")).isEqualTo(1);
+        }
+    }
+
+    @Test
     void a_member_whose_state_differs_stops_and_says_so() {
         List<String> notices = new CopyOnWriteArrayList<>();
         try (LocalGroup group = quick().notices(notices::add).local(3)) {

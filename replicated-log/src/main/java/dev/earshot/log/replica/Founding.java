@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Founds a log when every founder has said that it knows of no founding, and has named the same disks of all founders.
  * A member that has the log never says so, and what it said before cannot name a disk that is newer. Neither two halves
  * nor members with new disks can therefore found it a second time.
+ *
+ * <p>The log may have gained members since the founders were listed, so any other member that is heard has a say too.
  */
 final class Founding {
     private final Host host;
@@ -48,16 +50,28 @@ final class Founding {
         }
         askAt = host.now() + (host.settings.retry() << Math.min(asked++, 3));
         Entry.Founded expected = expected();
+        Message blank = new Message.Blank(founders, expected == null ? 0 : expected.lineage());
         for (String name : host.founders.keySet()) {
             if (!name.equals(host.name)) {
-                peers.send(peers.get(name), new Message.Blank(founders, expected == null ? 0 : expected.lineage()));
+                peers.send(peers.get(name), blank);
             }
         }
+        witnesses().forEach(witness -> peers.send(witness, blank));
+    }
+
+    /** The members that are no founders, are heard, and may have the log. */
+    private List<Peer> witnesses() {
+        return host.heard().stream()
+                .filter(name -> !host.founders.containsKey(name))
+                .map(peers::get)
+                .filter(peer -> !peer.absent)
+                .toList();
     }
 
     /** Takes the word of a blank member, and says whether that was given the same founders. */
     boolean heard(Peer from, Message.Blank blank) {
         if (blank.founders() != founders) {
+            peers.send(from, new Message.Absent());
             return false;
         }
         if (host.founders.containsKey(from.name())) {
@@ -78,7 +92,9 @@ final class Founding {
     /** The founding, once all founders expect it. */
     Entry.@Nullable Founded result() {
         Entry.Founded expected = expected();
-        return expected != null && echoes.values().stream().allMatch(echo -> echo == expected.lineage())
+        return expected != null
+                        && echoes.values().stream().allMatch(echo -> echo == expected.lineage())
+                        && witnesses().isEmpty()
                 ? expected
                 : null;
     }

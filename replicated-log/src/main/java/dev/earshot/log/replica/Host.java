@@ -227,6 +227,14 @@ public final class Host {
         wanted = appended;
     }
 
+    /** The members from which a frame has come within the timeout. */
+    List<String> heard() {
+        return contacts.stream()
+                .filter(contact -> contact.boot != 0 && hears(contact))
+                .map(contact -> contact.name)
+                .toList();
+    }
+
     private boolean hears(Contact contact) {
         return now - contact.heardAt <= settings.timeout();
     }
