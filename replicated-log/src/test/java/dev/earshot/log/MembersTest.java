@@ -20,6 +20,7 @@ import dev.earshot.specs.PidSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -144,6 +145,22 @@ class MembersTest {
 
             assertThat(text(group.restart(0).open("a", new Journal()))).isEqualTo("a");
             assertThat(append(group.open("b", Journal::new).get(0), "b")).isEqualTo(1);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_command_from_the_callback_of_a_read_that_timed_out_times_out_too() {
+        try (LocalGroup group = quick().patience(Duration.ofMillis(600)).local(1)) {
+            group.host(0).open("a", new Journal());
+            ReplicatedLog<Journal> alone = group.add().open("a", new Journal());
+            await(alone, status -> !status.members().isEmpty());
+            group.stop(0);
+
+            CompletableFuture<?> command = alone.read(Read.LINEARIZABLE, machine -> new byte[0])
+                    .exceptionallyCompose(timeout -> alone.append(bytes("a")));
+
+            assertThat(failure(command)).matches(it -> it.reason() == Reason.TIMEOUT && it.mayHaveBeenApplied());
         }
     }
 

@@ -145,8 +145,8 @@ final class Reads {
         }
     }
 
-    /** Asks again or gives up, and says whether reads wait. */
-    boolean tick() {
+    /** Asks again or gives up. */
+    void tick() {
         if (!isIdle() && host.now() - since > host.settings.patience()) {
             fail(
                     Failure.TIMEOUT,
@@ -160,7 +160,6 @@ final class Reads {
                             it.getValue().touched() > state.slot && !it.getKey().equals(host.name));
             ask(poll);
         }
-        return !isIdle();
     }
 
     void fail(Failure failure, String why) {

@@ -448,7 +448,9 @@ public final class Replica {
             return false;
         }
         host.schedule(this);
-        boolean waits = requests.tick() | reads.tick();
+        // the callback of one that fails may begin another
+        reads.tick();
+        boolean waits = requests.tick() || !reads.isIdle();
         if (state.isBlank() || stopped != null) {
             return true;
         }
