@@ -42,8 +42,7 @@ public final class Host {
     final long disk;
     final long boot;
 
-    /** The weight of the decided slots that all logs keep for members that lag. */
-    long retained;
+    final Tail.Pool tails = new Tail.Pool();
 
     private final Map<String, Replica> replicas = new LinkedHashMap<>();
     private final Map<String, Contact> byName = new HashMap<>();

@@ -58,7 +58,7 @@ public final class Replica {
         progress = new Progress(host, state, peers, election, proposals);
         requests = new Requests(host, state, peers, election, proposals);
         reads = new Reads(host, state, peers, window);
-        tail = new Tail(host);
+        tail = new Tail(host.tails);
         snapshots = new Snapshots(host, this, state);
         donor = new Donor(host, log, peers, tail, snapshots);
         catchUp = new CatchUp(host, this, state, peers, snapshots);

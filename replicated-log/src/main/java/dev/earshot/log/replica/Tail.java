@@ -4,20 +4,33 @@ import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.Limits;
 import dev.earshot.log.message.Message;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** The last applied slots, which are kept in memory for members that lag. */
 final class Tail {
     private static final long MOST_OF_ALL_LOGS = 128 << 20;
 
-    private final Host host;
+    /** About what a batch, and each of its parts, takes on the heap beyond its weight. */
+    private static final int OBJECT_BYTES = 100;
+
+    /** The tails of a host. When they take too much, all give way, so that idle logs cannot starve a busy one. */
+    static final class Pool {
+        private final List<Tail> tails = new ArrayList<>();
+        private long most = MOST_OF_ALL_LOGS;
+        private long heap;
+    }
+
+    private final Pool pool;
     private final ArrayDeque<Batch> values = new ArrayDeque<>();
     private long first = 1;
     private long bytes;
 
-    Tail(Host host) {
-        this.host = host;
+    Tail(Pool pool) {
+        this.pool = pool;
+        pool.tails.add(this);
     }
 
     /** The first slot that is kept, or the next if none is. */
@@ -27,28 +40,36 @@ final class Tail {
 
     void add(Batch value) {
         values.add(value);
-        count(value.weight());
+        count(value, 1);
     }
 
     /** Drops the slots up to this one, and the oldest while they weigh more than this. */
     void trim(long through, long most) {
-        while (!values.isEmpty()
-                && (first <= through || bytes > most || host.retained > Math.max(most, MOST_OF_ALL_LOGS))) {
-            count(-values.removeFirst().weight());
-            first++;
+        while (!values.isEmpty() && (first <= through || bytes > most)) {
+            drop(1);
+        }
+        pool.most = Math.max(pool.most, most);
+        while (pool.heap > pool.most) {
+            pool.tails.forEach(tail -> tail.drop((tail.values.size() + 1) / 2));
         }
     }
 
     /** Drops all; the next slot follows this one. */
     void reset(long slot) {
-        values.clear();
-        count(-bytes);
+        drop(values.size());
         first = slot + 1;
     }
 
-    private void count(long weight) {
-        bytes += weight;
-        host.retained += weight;
+    private void drop(int slots) {
+        for (int i = 0; i < slots; i++) {
+            count(values.removeFirst(), -1);
+        }
+        first += slots;
+    }
+
+    private void count(Batch value, long sign) {
+        bytes += sign * value.weight();
+        pool.heap += sign * (value.weight() + OBJECT_BYTES * (value.parts().size() + 1L));
     }
 
     /** Hands over the slots that follow this one, until they weigh as much as a large command. */
