@@ -465,7 +465,9 @@ public final class Replica {
         }
         boolean isOpen = Math.max(window.touched(), state.membership.latest().from() - 1) > state.slot;
         boolean asked = progress.compare(waits || isOpen);
-        return (election.tick() | donor.tick())
+        boolean missesLeader = election.tick();
+        return donor.tick()
+                || missesLeader
                 || waits
                 || isBusy
                 || isOpen
