@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +47,7 @@ public final class Host {
     final Tail.Pool tails = new Tail.Pool();
 
     private final Map<String, Replica> replicas = new LinkedHashMap<>();
+    private final Set<String> closed = new HashSet<>();
     private final Map<String, Contact> byName = new HashMap<>();
     private final List<Contact> contacts = new ArrayList<>();
     private final ArrayDeque<Replica> dirty = new ArrayDeque<>();
@@ -101,7 +104,7 @@ public final class Host {
      * @throws IllegalStateException if this host has opened it before
      */
     public Replica open(String log, Application application) {
-        if (replicas.containsKey(log)) {
+        if (replicas.containsKey(log) || closed.contains(log)) {
             throw new IllegalStateException("the log " + log + " was opened before; a member opens each log once");
         }
         now = ports.now();
@@ -109,6 +112,13 @@ public final class Host {
         replicas.put(log, replica);
         replica.recover();
         return replica;
+    }
+
+    /** Closes a log, and keeps only its name, so that its state can be collected. */
+    public void close(Replica replica) {
+        replica.close();
+        replicas.remove(replica.log);
+        closed.add(replica.log);
     }
 
     /** The log of this name, if it was opened. */

@@ -204,7 +204,7 @@ public final class Shell implements Ports, Network.Listener {
     /** Closes one log. What waits in it fails. */
     public void close(OpenLog log) {
         if (logs.remove(log.name(), log)) {
-            guarded(log.replica()::close);
+            guarded(() -> host.close(log.replica()));
             ended(log, null);
             wake();
         }

@@ -1,0 +1,125 @@
+package dev.earshot.log.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.earshot.log.data.Config;
+import dev.earshot.log.data.Seat;
+import dev.earshot.log.message.Frame;
+import dev.earshot.log.message.Message;
+import dev.earshot.log.message.Packet;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.log.store.DiskStore;
+import dev.earshot.log.store.SimulatedVolume;
+import dev.earshot.runtime.identity.Identity;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** The member p2, whose peers, clock and syncs the test plays. */
+class HostTest {
+    private static final Settings SETTINGS = new Settings(8_000, 240_000, 0, 1 << 20);
+    private static final SlotProtocol PROTOCOL = SlotProtocol.standard();
+    private static final Identity IDENTITY = Identity.of("log", 3, 1, PROTOCOL.protocol(), String.class);
+    private static final long DISK = 7;
+    private static final Config GENESIS = new Config(List.of(voter("p0"), voter("p1"), voter("p2")), "p0", 0);
+
+    private record Sent(String to, Message message) {}
+
+    private final List<Sent> sent = new ArrayList<>();
+    private final ArrayDeque<Runnable> syncs = new ArrayDeque<>();
+    private final Host host = new Host(
+            "p2",
+            new TreeMap<>(Map.of("p0", "p0:1", "p1", "p1:1", "p2", "p2:1")),
+            SETTINGS,
+            PROTOCOL,
+            DiskStore.open(new SimulatedVolume(1), "p2", IDENTITY, () -> DISK, syncs::add, () -> {}, 16 << 10),
+            new Script(),
+            null);
+    private final Replica replica = host.open("a", new Stateless());
+    private long now;
+
+    @Test
+    void a_host_keeps_only_the_name_of_a_log_that_it_has_closed() {
+        host.close(replica);
+
+        assertThat(replica.stopped()).isEqualTo("the log a is closed");
+        assertThat(host.replicas()).isEmpty();
+        assertThatIllegalStateException().isThrownBy(() -> host.open("a", new Stateless()));
+    }
+
+    private static Seat voter(String name) {
+        return new Seat(name, name + ":1", DISK, Seat.Role.VOTER);
+    }
+
+    private void receive(String from, long commit, Message message) {
+        Packet packet = new Packet("a", 1, commit, commit, commit, 0, List.of(message));
+        host.receive(from, new Frame(DISK, 1, true, List.of(packet)));
+        host.step();
+    }
+
+    private final class Script implements Ports {
+        private final SplittableRandom random = new SplittableRandom(1);
+
+        @Override
+        public long now() {
+            return now;
+        }
+
+        @Override
+        public long millis() {
+            return 1;
+        }
+
+        @Override
+        public long random() {
+            return random.nextLong();
+        }
+
+        @Override
+        public void send(String to, Frame frame) {
+            frame.packets().forEach(packet -> packet.messages().forEach(it -> sent.add(new Sent(to, it))));
+        }
+
+        @Override
+        public void locate(String name, String address) {}
+
+        @Override
+        public void background(Runnable work, Runnable then) {
+            throw new AssertionError("no snapshot is due");
+        }
+
+        @Override
+        public void notice(String line) {
+            throw new AssertionError(line);
+        }
+    }
+
+    private static final class Stateless implements Application {
+        @Override
+        public void advance(long millis) {}
+
+        @Override
+        public byte[] apply(byte[] command) {
+            return command;
+        }
+
+        @Override
+        public long digest() {
+            return 0;
+        }
+
+        @Override
+        public Capture snapshot() {
+            return out -> {};
+        }
+
+        @Override
+        public void restore(InputStream in) {}
+    }
+}
