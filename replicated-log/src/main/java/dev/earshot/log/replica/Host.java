@@ -316,11 +316,12 @@ public final class Host {
         }
     }
 
-    /** Appends an entry that becomes durable with the next sync, at the next tick at the latest. */
-    void append(String log, Entry entry) {
+    /** Appends an entry that becomes durable with the next sync, at the next tick at the latest. Returns its ticket. */
+    long append(String log, Entry entry) {
         if (store.isDurable()) {
             appended = store.append(log, entry);
         }
+        return appended;
     }
 
     /** Appends an entry to a durable store, syncs it in this step, and gives the replica a step when that is done. */

@@ -12,6 +12,7 @@ final class Promise {
     private boolean isGiven;
     private @Nullable String holder;
     private long until;
+    private long foundingTicket;
 
     Promise(Host host, State state) {
         this.host = host;
@@ -24,9 +25,14 @@ final class Promise {
         until = host.now() + host.settings.promise();
     }
 
+    /** Until this ticket is durable, a restart would leave the member blank, and it would not wait for its promise. */
+    void founded(long ticket) {
+        foundingTicket = ticket;
+    }
+
     /** Gives or renews the promise if it can, and returns its length or 0. */
     long give(String to) {
-        if (!allows(to)) {
+        if (!allows(to) || foundingTicket > host.synced()) {
             return 0;
         }
         isGiven = true;

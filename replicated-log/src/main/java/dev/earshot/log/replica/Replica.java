@@ -218,7 +218,7 @@ public final class Replica {
 
     private void found(Entry.Founded founded) {
         founding = null;
-        host.append(log, founded);
+        promise.founded(host.append(log, founded));
         state.found(founded.lineage(), founded.config());
         donor.genesis = founded.config();
         progress.reseat();

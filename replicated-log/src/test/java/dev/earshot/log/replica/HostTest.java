@@ -45,6 +45,21 @@ class HostTest {
     private long now;
 
     @Test
+    void a_member_promises_no_lease_while_a_restart_would_leave_it_blank_and_free() {
+        receive("p0", 0, new Message.Genesis(GENESIS));
+        receive("p0", 0, new Message.Probe(1, true));
+        now += SETTINGS.retry();
+        host.step();
+        syncs.removeFirst().run();
+        host.step();
+        receive("p0", 0, new Message.Probe(2, true));
+
+        assertThat(sent)
+                .extracting(Sent::message)
+                .contains(new Message.Probed(1, 0, 0), new Message.Probed(2, 0, SETTINGS.promise()));
+    }
+
+    @Test
     void a_host_keeps_only_the_name_of_a_log_that_it_has_closed() {
         host.close(replica);
 
