@@ -3,10 +3,14 @@ package dev.earshot.log.replica;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.store.Store;
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Fetches what another member has applied and this one has not. One request is under way at a time. */
 final class CatchUp {
+    /** A member that ignores so many requests in a row may be unable to take a snapshot. */
+    private static final int MOST_UNANSWERED = 8;
+
     /** A snapshot that is being received. */
     private static final class Download {
         final Message.Piece first;
@@ -51,7 +55,7 @@ final class CatchUp {
     Peer source() {
         Peer best = null;
         for (Peer peer : peers.all()) {
-            if (peer.commit > state.slot && peer.isUp()) {
+            if (isAhead(peer)) {
                 if (peer == asked) {
                     return peer;
                 }
@@ -83,7 +87,21 @@ final class CatchUp {
             return;
         }
         unanswered = source == asked ? unanswered + 1 : 0;
+        if (unanswered > MOST_UNANSWERED) {
+            unanswered = 0;
+            source = after(source);
+        }
         ask(source);
+    }
+
+    /** The next member in turn that is ahead, which may be the same. */
+    private Peer after(Peer silent) {
+        List<Peer> ahead = peers.all().stream().filter(this::isAhead).toList();
+        return ahead.get((ahead.indexOf(silent) + 1) % ahead.size());
+    }
+
+    private boolean isAhead(Peer peer) {
+        return peer.commit > state.slot && peer.isUp();
     }
 
     private void ask(Peer source) {

@@ -60,6 +60,16 @@ class HostTest {
     }
 
     @Test
+    void a_member_that_lags_turns_to_another_when_one_sends_no_snapshot() {
+        for (; now < 12 * SETTINGS.timeout(); now += SETTINGS.retry()) {
+            receive("p0", 100, new Message.Status(true, false));
+            receive("p1", 100, new Message.Status(true, false));
+        }
+
+        assertThat(sent).contains(new Sent("p0", new Message.Fetch()), new Sent("p1", new Message.Fetch()));
+    }
+
+    @Test
     void a_host_keeps_only_the_name_of_a_log_that_it_has_closed() {
         host.close(replica);
 
