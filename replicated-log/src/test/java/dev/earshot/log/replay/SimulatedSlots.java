@@ -27,7 +27,7 @@ public final class SimulatedSlots {
         for (long seed = first; done < runs; seed++) {
             Recording recording = new Recording();
             Simulation simulation = new Simulation(seed, recording::observer, null);
-            if (simulation.algorithm() != Algorithm.valueOf(algorithm)) {
+            if (simulation.isBrief() || simulation.algorithm() != Algorithm.valueOf(algorithm)) {
                 continue;
             }
             done++;

@@ -200,8 +200,8 @@ final class Machine {
     }
 
     void replaceDisk() {
+        damaged = true;
         crash();
-        insertBlankDisk();
     }
 
     private void insertBlankDisk() {

@@ -24,6 +24,7 @@ final class Nemesis {
 
     /** Moments at which a fault is likely to do harm. */
     private static final List<Event> CUES = List.of(
+            Event.COMMAND_ANSWERED,
             Event.SLOT_DECIDED,
             Event.SLOT_RESUMED,
             Event.LATER_PHASE,
@@ -59,7 +60,7 @@ final class Nemesis {
             world.time.after(at, () -> world.operators.forEach(Operator::settle));
         }
         List<Event> cues = List.of(world.anyOf(CUES), world.anyOf(CUES));
-        ambushes = world.random.nextInt(3);
+        ambushes = world.random.nextInt(world.scenario.brief() ? 2 : 4);
         world.listener = event -> {
             if (ambushes > 0 && cues.contains(event) && world.oneIn(2)) {
                 ambushes--;
@@ -70,8 +71,11 @@ final class Nemesis {
         if (world.scenario.has(Fault.ROUGH_FOUNDING)) {
             strikeSoon(target(), duration());
         }
-        for (long i = world.random.nextInt(1, 3) * duration / Scenario.TIMEOUT; i > 0; i--) {
-            world.time.after(world.random.nextLong(duration), this::strikeUnderLoad);
+        for (long i = world.scenario.brief() ? 1 : world.random.nextInt(1, 3) * duration / Scenario.TIMEOUT;
+                i > 0;
+                i--) {
+            world.time.after(
+                    world.random.nextLong(world.scenario.brief() ? duration / 3 : duration), this::strikeUnderLoad);
         }
     }
 
@@ -123,6 +127,9 @@ final class Nemesis {
         world.time.after(0, () -> world.ledgers.forEach(ledger -> workload.write(first.member(), ledger, ok -> {})));
         Machine late = world.anotherThan(first);
         Machine lost = world.anotherThan(late);
+        if (world.oneIn(3)) {
+            world.links.cut(lost, late);
+        }
         world.time.after(world.random.nextLong(2 * latency), () -> world.links.cut(lost, late));
         world.time.after(
                 world.random.nextLong(3 * latency), () -> world.machines.forEach(each -> world.links.cut(each, late)));
@@ -157,6 +164,10 @@ final class Nemesis {
             case CRASH_AFTER_SEND -> {
                 if (member != null && world.scenario.durable()) {
                     member.crashAfterSends(world.random.nextInt(1, 6));
+                    Member second = target().member();
+                    if (second != null && world.oneIn(2)) {
+                        second.crashAfterSends(world.random.nextInt(1, 6));
+                    }
                     workload.write(member, world.anyOf(world.ledgers), ok -> {});
                 }
             }

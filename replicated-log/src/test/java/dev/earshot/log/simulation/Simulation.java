@@ -42,6 +42,11 @@ public final class Simulation {
         return scenario.algorithm();
     }
 
+    /** Whether it is one of the small runs that most seeds give. */
+    public boolean isBrief() {
+        return scenario.brief();
+    }
+
     /** How often the event has happened. */
     public long count(Event event) {
         return world.counts[event.ordinal()];
@@ -76,7 +81,7 @@ public final class Simulation {
         nemesis.heal();
         Recovery recovery = new Recovery(world, workload);
         Machine spared = world.oneIn(2) ? world.anyOf(world.operators).leader() : world.anyOf(world.machines);
-        if (world.oneIn(6) && nemesis.canSpareDiskOf(spared)) {
+        if (world.oneIn(scenario.brief() ? 12 : 4) && nemesis.canSpareDiskOf(spared)) {
             recovery.runWithout(spared);
         }
         recovery.run();

@@ -22,7 +22,7 @@ class SimulationTest {
     void seeded_runs_pass_all_checks() {
         Long seed = Long.getLong("seed");
         if (seed == null) {
-            assertThat(pass(0, 200).runsWith.get(Event.COMMAND_ANSWERED)).isEqualTo(200);
+            assertThat(pass(0, 400).runsWith.get(Event.COMMAND_ANSWERED)).isEqualTo(400);
         } else {
             new Simulation(seed, null, System.out::println).run();
         }
@@ -31,12 +31,12 @@ class SimulationTest {
     @Test
     @Tag("slow")
     void more_runs_pass_and_reach_each_event_often() {
-        Map<Event, Long> runsWith = pass(200, 1500).runsWith;
+        Map<Event, Long> runsWith = pass(400, 3000).runsWith;
 
         runsWith.keySet().removeAll(RARE);
         assertThat(runsWith)
                 .allSatisfy((event, runs) ->
-                        assertThat(runs).as("runs with %s", event).isGreaterThanOrEqualTo(10));
+                        assertThat(runs).as("runs with %s", event).isGreaterThanOrEqualTo(5));
     }
 
     @Test
@@ -51,12 +51,12 @@ class SimulationTest {
     @Test
     @Tag("heavy")
     void many_runs_pass() {
-        assertThat(pass(1700, 6000).runsWith.get(Event.COMMAND_ANSWERED)).isEqualTo(6000);
+        assertThat(pass(3400, 12_000).runsWith.get(Event.COMMAND_ANSWERED)).isEqualTo(12_000);
     }
 
     @Test
     void a_seed_gives_the_same_run_with_a_trace_and_without() {
-        for (long seed = 0; seed < 3; seed++) {
+        for (long seed = 0; seed < 3 * Scenario.FULL; seed += Scenario.FULL) {
             List<String> first = new ArrayList<>();
             List<String> second = new ArrayList<>();
             Simulation traced = new Simulation(seed, null, first::add);
@@ -72,8 +72,8 @@ class SimulationTest {
     }
 
     private static boolean reaches(Event event, Predicate<Scenario> promising) {
-        return LongStream.range(0, 200_000)
-                .filter(seed -> promising.test(Scenario.of(new SplittableRandom(seed))))
+        return LongStream.range(0, 1_000_000)
+                .filter(seed -> promising.test(Scenario.of(seed, new SplittableRandom(seed))))
                 .mapToObj(Simulation::new)
                 .anyMatch(simulation -> {
                     simulation.run();

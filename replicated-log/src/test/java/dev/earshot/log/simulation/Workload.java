@@ -33,7 +33,9 @@ final class Workload {
 
     /** Calls for this long, in bursts. */
     void begin(long duration) {
-        for (long i = world.random.nextInt(1, 4) * duration / Scenario.TIMEOUT; i > 0; i--) {
+        for (long i = world.scenario.brief() ? 1 : world.random.nextInt(1, 4) * duration / Scenario.TIMEOUT;
+                i > 0;
+                i--) {
             world.time.after(world.random.nextLong(duration), this::burst);
         }
     }
@@ -42,7 +44,7 @@ final class Workload {
     void burst() {
         Machine favourite = world.anyOf(world.machines);
         long spread = world.between(Scenario.MILLI / 100, Scenario.TIMEOUT / 2);
-        for (int i = world.oneIn(20) ? 24 : world.random.nextInt(1, 5); i > 0; i--) {
+        for (int i = !world.scenario.brief() && world.oneIn(20) ? 24 : world.random.nextInt(1, 5); i > 0; i--) {
             world.time.after(
                     world.random.nextLong(spread),
                     () -> call(world.oneIn(3) ? world.anyOf(world.machines) : favourite));

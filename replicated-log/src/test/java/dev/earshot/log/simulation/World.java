@@ -32,7 +32,7 @@ final class World {
         this.observers = observers;
         this.trace = trace;
         random = new SplittableRandom(seed);
-        scenario = Scenario.of(random);
+        scenario = Scenario.of(seed, random);
         for (int i = 0; i < scenario.logs(); i++) {
             ledgers.add(new Ledger(this, "log" + i));
             operators.add(new Operator(this, ledgers.get(i)));
