@@ -1,0 +1,64 @@
+package dev.earshot.log.simulation;
+
+/** A change of the log's source, and the check that has to catch it. */
+enum PlantedBug {
+    APPLY_BEFORE_DECIDED(
+            Check.AGREEMENT, "replica/Window", "propose(proposals.take(),", "propose(open.learned = proposals.take(),"),
+    LEASE_WITHOUT_BOUND(
+            Check.LINEARIZABILITY,
+            "replica/Reads",
+            "(at - asked.askedAt) * (1 + host.settings.drift()) < reply.promise()",
+            "0 < reply.promise()"),
+    MEMBERSHIP_CHANGED_AT_ONCE(
+            Check.AGREEMENT, "replica/Membership", "new Era(slot + Limits.WINDOW,", "new Era(slot + 1,"),
+    SESSIONS_MISSING_FROM_SNAPSHOTS(Check.AT_MOST_ONCE, "session/SessionTable", "sessions.put(id, known);", ""),
+    STALE_LEADER_READS(
+            Check.LINEARIZABILITY,
+            "replica/Reads",
+            "return count >= era.majority();",
+            "return count >= era.majority() || (!byLease && era.process(host.name, host.disk) == 0);"),
+    SEND_BEFORE_SYNC(Check.AGREEMENT, "replica/Peers", "if (ticket > host.synced())", "if (ticket < 0)"),
+    RESTARTED_LEADER_PROPOSES_AGAIN(Check.AGREEMENT, "replica/Window", "&& number > forgottenThrough", ""),
+    BLANK_DISK_VOTES(Check.AGREEMENT, "replica/Membership", "voters.get(i).disk() == disk &&", ""),
+    PROMISE_NOT_KEPT(Check.LINEARIZABILITY, "replica/Promise", "return !isGiven ||", "return true ||"),
+    TIME_MISSING_FROM_SNAPSHOTS(
+            Check.EQUAL_STATES, "replica/State", "time = in.readLong();", "time = in.readLong() + 1000;"),
+    EARLY_CHUNK_APPLIED(Check.SESSION_ORDER, "replica/State", "case EARLY -> null;", "case EARLY -> execute(chunk);"),
+    ANSWER_BEFORE_DECIDED(
+            Check.DURABILITY,
+            "replica/Requests",
+            "session.repeat(this::route);",
+            "session.repeat(it -> answered(it, new Answers(it.session(), it.number(), 1, it.commands())));"),
+    FOUNDING_ON_OLD_WORD(Check.ONE_FOUNDING, "replica/Founding", "echo == expected.lineage()", "true"),
+    DIGEST_MISSING_FROM_SNAPSHOTS(Check.NO_FAILURE, "replica/State", "answersHash = in.readLong();", "in.readLong();"),
+    LEADER_NEVER_RESTS(Check.SILENCE, "replica/Progress", "peer.commit != state.slot;", "true;"),
+    NO_CANVASS(
+            Check.STABLE_LEADER, "replica/Election", "supporters.size() >= state.membership.head().majority()", "true"),
+    SLOW_SUSPICION(
+            Check.FAILOVER,
+            "replica/Host",
+            "now - contact.heardAt <= settings.timeout();",
+            "now - contact.heardAt <= 2 * settings.timeout();"),
+    PROMISE_TO_UNABLE_LEADER(
+            Check.PROGRESS,
+            "replica/Replica",
+            "&& election.isAble(driver) && !election.drives()",
+            "&& !election.drives()");
+
+    final Check check;
+
+    /** The class, relative to the log's root package. */
+    final String file;
+
+    /** What is replaced. It occurs once, but for white space. */
+    final String text;
+
+    final String replacement;
+
+    PlantedBug(Check check, String file, String text, String replacement) {
+        this.check = check;
+        this.file = file;
+        this.text = text;
+        this.replacement = replacement;
+    }
+}
