@@ -60,6 +60,23 @@ class MembersTest {
         }
     }
 
+    @Test
+    void a_change_that_would_stop_the_log_is_refused() {
+        try (LocalGroup group = quick().local(3)) {
+            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            append(logs.get(0), "a");
+            group.stop(2);
+            for (ReplicatedLog<Journal> log : logs.subList(0, 2)) {
+                await(log, status -> !status.members().get(2).reachable());
+            }
+
+            assertThat(failure(logs.get(0).remove("p1"))).hasMessageContaining("would stop the log");
+            assertThat(failure(logs.get(1).handOver("p2")).reason()).isEqualTo(LogException.Reason.REFUSED);
+            logs.get(1).remove("p2").join();
+            assertThat(logs.get(1).status().members()).hasSize(2);
+        }
+    }
+
     private static void replaceTheLeader(LocalGroup group) {
         List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
         append(logs.get(0), "a");

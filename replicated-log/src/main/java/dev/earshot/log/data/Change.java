@@ -19,7 +19,9 @@ public record Change(Kind kind, String name, String address) {
         LEARNER,
         REMOVE,
         /** Hands over to a voter. */
-        LEAD
+        LEAD,
+        /** Changes nothing. The leader puts it in the place of a change that would leave the log without a quorum. */
+        WITHHELD
     }
 
     /** The command of a chunk that holds this change. */

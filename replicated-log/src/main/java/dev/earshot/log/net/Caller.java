@@ -146,7 +146,7 @@ public final class Caller {
 
     private String overdue() {
         return "the log '" + self.address() + "' gave no answer for " + TimeUnit.NANOSECONDS.toMillis(patience)
-                + " ms: " + trouble + "; see that a majority of its members runs";
+                + " ms: " + trouble + "; check its name, and that a majority of its members runs it";
     }
 
     private void retry(Contact contact, long now) {

@@ -1,8 +1,12 @@
 package dev.earshot.log.replica;
 
+import dev.earshot.log.data.Change;
+import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Message;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +55,37 @@ final class Election {
         }
         Peer peer = peers.get(seat.name());
         return peer.contact.reachable && peer.holds(seat);
+    }
+
+    /** The chunk, without the changes that would stop the log because members are down at present. */
+    Chunk vetted(Chunk chunk) {
+        if (chunk.kind() != Chunk.Kind.CHANGE) {
+            return chunk;
+        }
+        List<Seat> voters = new ArrayList<>(state.membership.latest().voters());
+        byte[][] changes = chunk.commands().clone();
+        for (int i = 0; i < changes.length; i++) {
+            Change change = Change.of(changes[i]);
+            List<Seat> others = voters.stream()
+                    .filter(it -> !it.name().equals(change.name()))
+                    .toList();
+            if (others.size() == voters.size() || others.isEmpty()) {
+                continue;
+            }
+            long up = others.stream().filter(this::isUp).count();
+            boolean leaves = change.kind() == Change.Kind.REMOVE || change.kind() == Change.Kind.LEARNER;
+            boolean isDown = voters.stream().filter(this::isUp).count() == up;
+            if ((leaves && 2 * up <= others.size()) || (change.kind() == Change.Kind.LEAD && isDown)) {
+                changes[i] = new Change(Change.Kind.WITHHELD, change.name(), "").bytes();
+            } else if (leaves) {
+                voters.retainAll(others);
+            }
+        }
+        return Chunk.of(chunk.session(), chunk.born(), chunk.number(), chunk.acknowledged(), chunk.kind(), changes);
+    }
+
+    private boolean isUp(Seat seat) {
+        return isSelf(seat) || (isReached(seat) && !peers.get(seat.name()).absent);
     }
 
     /** Whether the member in this seat can do a leader's work, as far as this one knows. */

@@ -30,6 +30,7 @@ public final class Host {
     /** How long a message that no answer waits for may wait for a frame to ride on, in nanoseconds. */
     private static final long LINGER = 4_000_000;
 
+    private static final int FEW_LOGS = 10;
     private static final List<Message> ABSENT = List.of(new Message.Absent());
 
     final String name;
@@ -162,6 +163,9 @@ public final class Host {
     }
 
     private void changed(Contact contact, boolean reachable) {
+        if (contact.reachable != reachable && contact.seats > 0) {
+            ports.inform(contact.name + (reachable ? " is reachable" : " is unreachable"));
+        }
         contact.reachable = reachable;
         contact.urgent |= reachable;
         replicas.values().forEach(replica -> replica.contactChanged(contact));
@@ -272,6 +276,13 @@ public final class Host {
     /** Stops all logs, and fails what waits. */
     public void stop(String why) {
         List.copyOf(replicas.values()).forEach(replica -> replica.stop(why));
+    }
+
+    /** Tells the operator of an ordinary event in a log, unless the host has so many logs that this would be a flood. */
+    void inform(String log, String line) {
+        if (replicas.size() <= FEW_LOGS) {
+            ports.inform("log " + log + ": " + line);
+        }
     }
 
     long now() {

@@ -125,6 +125,7 @@ final class Membership {
                     slot,
                     switch (change.kind()) {
                         case LEAD -> config.ledBy(change.name());
+                        case WITHHELD -> config;
                         case REMOVE -> config.with(change.name(), null);
                         case VOTER, LEARNER -> config.with(change.name(), changed(seat, change));
                     });
@@ -144,6 +145,10 @@ final class Membership {
     private Optional<String> refusal(Change change, @Nullable Seat seat) {
         List<Seat> seats = latest().config().seats();
         String name = change.name();
+        if (change.kind() == Change.Kind.WITHHELD) {
+            return Optional.of("this change of " + name + " would stop the log, because members are down;"
+                    + " start or remove those first");
+        }
         boolean adds = change.kind() == Change.Kind.VOTER || change.kind() == Change.Kind.LEARNER;
         boolean votes = seat != null && seat.role() == Seat.Role.VOTER;
         if (seat == null && !adds) {

@@ -24,4 +24,7 @@ public interface Ports {
 
     /** Takes a line for the operator. */
     void notice(String line);
+
+    /** The same for an ordinary event, such as a change of leader. */
+    default void inform(String line) {}
 }

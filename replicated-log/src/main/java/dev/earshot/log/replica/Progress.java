@@ -1,6 +1,7 @@
 package dev.earshot.log.replica;
 
 import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Part;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Message;
@@ -9,10 +10,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Tracks how far the other members are, and exchanges positions with them until all agree. Then it falls silent. */
 final class Progress {
     private final Host host;
+    private final String log;
     private final State state;
     private final Peers peers;
     private final Election election;
@@ -29,8 +32,11 @@ final class Progress {
     /** The version of the membership that the peers follow. */
     private int seated = -1;
 
-    Progress(Host host, State state, Peers peers, Election election, Proposals proposals) {
+    private @Nullable Config described;
+
+    Progress(Host host, String log, State state, Peers peers, Election election, Proposals proposals) {
         this.host = host;
+        this.log = log;
         this.state = state;
         this.peers = peers;
         this.election = election;
@@ -87,6 +93,7 @@ final class Progress {
     void reseat() {
         if (seated != state.membership.version()) {
             seated = state.membership.version();
+            describe(state.membership.latest());
             peers.broadcast(status(false));
             Map<String, String> addresses = new LinkedHashMap<>();
             for (Membership.Era era : state.membership.eras()) {
@@ -98,6 +105,19 @@ final class Progress {
                     peers.send(peer, status(true));
                 }
             }
+        }
+    }
+
+    private void describe(Membership.Era latest) {
+        if (!latest.config().equals(described)) {
+            described = latest.config();
+            String standing = described.seat(host.name) == null
+                    ? "; " + host.name + " is no member"
+                    : latest.process(host.name, host.disk) < 0 ? "; " + host.name + " learns, and does not vote" : "";
+            host.inform(
+                    log,
+                    described.leader() + " leads the voters "
+                            + latest.voters().stream().map(Seat::name).sorted().toList() + standing);
         }
     }
 
@@ -178,7 +198,11 @@ final class Progress {
             members.add(
                     peer == null
                             ? new Position.Member(seat, isRunning, state.index, election.isSelf(seat))
-                            : new Position.Member(seat, peer.isUp(), peer.index, seat.disk() != 0 && peer.holds(seat)));
+                            : new Position.Member(
+                                    seat,
+                                    peer.isUp() && peer.contact.boot != 0,
+                                    peer.index,
+                                    seat.disk() != 0 && peer.holds(seat)));
         }
         return members;
     }

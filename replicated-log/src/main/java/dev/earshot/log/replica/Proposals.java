@@ -21,13 +21,15 @@ final class Proposals {
     private record Key(long session, long number) {}
 
     private final Host host;
+    private final Election election;
     private final ArrayDeque<Message.Submit> chunks = new ArrayDeque<>();
     private final Set<Key> keys = new HashSet<>();
     private final Set<Part.Seated> seated = new LinkedHashSet<>();
     private long bytes;
     private long nonce;
 
-    Proposals(Host host) {
+    Proposals(Host host, Election election) {
+        this.election = election;
         this.host = host;
         this.nonce = host.ports.random();
     }
@@ -53,7 +55,7 @@ final class Proposals {
         List<Part> parts = new ArrayList<>(seated);
         seated.clear();
         for (long least = bytes - Limits.BATCH; bytes > least && !chunks.isEmpty(); ) {
-            parts.add(remove().chunk());
+            parts.add(election.vetted(remove().chunk()));
         }
         return new Batch(host.ports.millis(), nonce++, host.name, parts);
     }

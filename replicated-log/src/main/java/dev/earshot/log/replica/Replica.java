@@ -54,8 +54,8 @@ public final class Replica {
         promise = new Promise(host, state);
         window = new Window(host, this, state, peers, promise);
         election = new Election(host, state, peers);
-        proposals = new Proposals(host);
-        progress = new Progress(host, state, peers, election, proposals);
+        proposals = new Proposals(host, election);
+        progress = new Progress(host, log, state, peers, election, proposals);
         requests = new Requests(host, state, peers, election, proposals);
         reads = new Reads(host, state, peers, window);
         tail = new Tail(host.tails);
@@ -206,6 +206,9 @@ public final class Replica {
         }
         if (state.isBlank()) {
             founding = new Founding(host, log, peers);
+            host.inform(
+                    log,
+                    "has no state here; waits to join it, or for all of " + host.founders.keySet() + " to found it");
             host.founders.keySet().stream()
                     .filter(name -> !name.equals(host.name))
                     .forEach(name -> Peers.setMember(peers.get(name), true));

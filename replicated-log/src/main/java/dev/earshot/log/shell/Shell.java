@@ -447,6 +447,11 @@ public final class Shell implements Ports, Network.Listener {
         setup.notice(name, line);
     }
 
+    @Override
+    public void inform(String line) {
+        setup.notice(name, line);
+    }
+
     private final class HandOver implements Request {
         private final byte[] change;
 
