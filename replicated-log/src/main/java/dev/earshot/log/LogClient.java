@@ -9,7 +9,7 @@ import dev.earshot.log.net.Caller;
 import dev.earshot.log.net.Local;
 import dev.earshot.log.net.Notices;
 import dev.earshot.log.net.Question;
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
 import dev.earshot.log.shell.Budget;

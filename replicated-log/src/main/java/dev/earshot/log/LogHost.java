@@ -4,7 +4,7 @@ import dev.earshot.log.data.Limits;
 import dev.earshot.log.net.Address;
 import dev.earshot.log.net.Local;
 import dev.earshot.log.net.Notices;
-import dev.earshot.log.replica.Settings;
+import dev.earshot.log.ports.Settings;
 import dev.earshot.log.shell.Loop;
 import dev.earshot.log.shell.Setup;
 import dev.earshot.log.shell.Shell;

@@ -1,7 +1,7 @@
 package dev.earshot.log;
 
 import dev.earshot.log.data.Seat;
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

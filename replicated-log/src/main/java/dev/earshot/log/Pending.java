@@ -2,7 +2,7 @@ package dev.earshot.log;
 
 import dev.earshot.log.data.Change;
 import dev.earshot.log.data.Chunk;
-import dev.earshot.log.replica.Reading;
+import dev.earshot.log.ports.Reading;
 import dev.earshot.log.replica.Replica;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;

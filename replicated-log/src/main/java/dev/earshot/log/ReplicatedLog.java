@@ -2,7 +2,7 @@ package dev.earshot.log;
 
 import dev.earshot.log.data.Change;
 import dev.earshot.log.data.Limits;
-import dev.earshot.log.replica.Application;
+import dev.earshot.log.ports.Application;
 import dev.earshot.log.shell.Loop;
 import dev.earshot.log.shell.OpenLog;
 import dev.earshot.log.shell.Shell;

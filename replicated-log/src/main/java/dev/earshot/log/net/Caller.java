@@ -2,7 +2,7 @@ package dev.earshot.log.net;
 
 import dev.earshot.log.data.Answers;
 import dev.earshot.log.data.Chunk;
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
 import dev.earshot.log.session.Session;

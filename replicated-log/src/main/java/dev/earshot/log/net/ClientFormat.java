@@ -4,7 +4,7 @@ import dev.earshot.log.data.Answers;
 import dev.earshot.log.data.BatchFormat;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Limits;
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import dev.earshot.runtime.codec.MalformedException;
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;

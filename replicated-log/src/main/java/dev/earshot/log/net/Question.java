@@ -1,6 +1,6 @@
 package dev.earshot.log.net;
 
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import dev.earshot.log.session.Failure;
 
 /** What a client asks without changing the log. It is answered, refused or failed, once. */

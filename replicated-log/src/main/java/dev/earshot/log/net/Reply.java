@@ -1,7 +1,7 @@
 package dev.earshot.log.net;
 
 import dev.earshot.log.data.Answers;
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 
 /** What a member says to a client. The id is that of a question. */
 sealed interface Reply {

@@ -3,7 +3,7 @@ package dev.earshot.log.net;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Limits;
 import dev.earshot.log.data.Seat;
-import dev.earshot.log.replica.Reading;
+import dev.earshot.log.ports.Reading;
 import dev.earshot.log.replica.Replica;
 import dev.earshot.log.session.Failure;
 import java.nio.ByteBuffer;

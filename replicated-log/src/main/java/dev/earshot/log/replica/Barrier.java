@@ -1,6 +1,7 @@
 package dev.earshot.log.replica;
 
 import dev.earshot.log.data.Chunk;
+import dev.earshot.log.ports.Reading;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
 

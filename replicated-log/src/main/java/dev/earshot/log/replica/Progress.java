@@ -6,6 +6,7 @@ import dev.earshot.log.data.Part;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.message.Packet;
+import dev.earshot.log.ports.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.earshot.log.replica;
 
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Message;
+import dev.earshot.log.ports.Reading;
 import dev.earshot.log.session.Failure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

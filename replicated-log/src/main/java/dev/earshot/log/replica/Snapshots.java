@@ -1,6 +1,7 @@
 package dev.earshot.log.replica;
 
 import dev.earshot.log.data.Batch;
+import dev.earshot.log.ports.Application;
 import dev.earshot.log.store.Store;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,6 +6,7 @@ import dev.earshot.log.data.Change;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Part;
+import dev.earshot.log.ports.Application;
 import dev.earshot.log.session.SessionTable;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.WatchedStream;

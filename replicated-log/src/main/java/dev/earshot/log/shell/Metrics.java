@@ -1,6 +1,6 @@
 package dev.earshot.log.shell;
 
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import dev.earshot.runtime.metrics.Meters;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.earshot.log.shell;
 
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import dev.earshot.log.replica.Replica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;

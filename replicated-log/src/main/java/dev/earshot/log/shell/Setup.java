@@ -1,6 +1,6 @@
 package dev.earshot.log.shell;
 
-import dev.earshot.log.replica.Settings;
+import dev.earshot.log.ports.Settings;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.identity.Identity;

@@ -10,7 +10,7 @@ import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Frame;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.message.Packet;
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import dev.earshot.log.slot.SlotProtocol;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -1,7 +1,7 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.history.Call;
-import dev.earshot.log.replica.Application;
+import dev.earshot.log.ports.Application;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.earshot.log.simulation;
 
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.message.Frame;
+import dev.earshot.log.ports.Ports;
 import dev.earshot.log.replica.Host;
-import dev.earshot.log.replica.Ports;
 import dev.earshot.log.replica.Replica;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.store.Store;

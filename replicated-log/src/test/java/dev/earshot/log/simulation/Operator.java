@@ -4,7 +4,7 @@ import dev.earshot.log.data.Change;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Limits;
 import dev.earshot.log.data.Seat;
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
 import java.util.ArrayList;

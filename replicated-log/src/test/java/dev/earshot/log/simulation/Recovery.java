@@ -2,7 +2,7 @@ package dev.earshot.log.simulation;
 
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.history.Call;
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

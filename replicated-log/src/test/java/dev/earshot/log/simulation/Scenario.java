@@ -1,7 +1,7 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.data.Limits;
-import dev.earshot.log.replica.Settings;
+import dev.earshot.log.ports.Settings;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;

@@ -1,7 +1,7 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.history.Operation;
-import dev.earshot.log.replica.Position;
+import dev.earshot.log.ports.Position;
 import dev.earshot.log.slot.SlotObserver;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.history.Call;
-import dev.earshot.log.replica.Reading;
+import dev.earshot.log.ports.Reading;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
 import java.util.ArrayList;

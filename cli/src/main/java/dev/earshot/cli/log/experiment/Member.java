@@ -2,11 +2,11 @@ package dev.earshot.cli.log.experiment;
 
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Frame;
-import dev.earshot.log.replica.Application;
+import dev.earshot.log.ports.Application;
+import dev.earshot.log.ports.Ports;
+import dev.earshot.log.ports.Settings;
 import dev.earshot.log.replica.Host;
-import dev.earshot.log.replica.Ports;
 import dev.earshot.log.replica.Replica;
-import dev.earshot.log.replica.Settings;
 import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.Store;
 import dev.earshot.runtime.faults.Delay;

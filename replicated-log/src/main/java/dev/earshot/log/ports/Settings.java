@@ -1,4 +1,4 @@
-package dev.earshot.log.replica;
+package dev.earshot.log.ports;
 
 /**
  * What is the same for all logs of a member.

@@ -1,10 +1,10 @@
-package dev.earshot.log.replica;
+package dev.earshot.log.ports;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
-/** The state machine, as a {@link Replica} sees it. What it throws stops the replica. */
+/** The state machine, as a replica sees it. What it throws stops the replica. */
 public interface Application {
     /** The time in the log, in milliseconds since 1970, when it has grown and before a restore. */
     void advance(long millis);

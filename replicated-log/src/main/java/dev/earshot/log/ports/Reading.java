@@ -1,4 +1,4 @@
-package dev.earshot.log.replica;
+package dev.earshot.log.ports;
 
 import dev.earshot.log.session.Failure;
 

@@ -1,8 +1,8 @@
-package dev.earshot.log.replica;
+package dev.earshot.log.ports;
 
 import dev.earshot.log.message.Frame;
 
-/** The world of a {@link Host}. No port calls the host back before it returns. */
+/** The world of a host. No port calls the host back before it returns. */
 public interface Ports {
     /** Monotonic nanoseconds from any origin. */
     long now();
