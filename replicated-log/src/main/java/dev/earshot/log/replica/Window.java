@@ -38,6 +38,7 @@ final class Window {
         boolean isDriven;
         int timeouts;
         long dueAt;
+        long transit;
 
         Open(long number) {
             this.number = number;
@@ -290,7 +291,10 @@ final class Window {
             return;
         }
         if (process == null && mayPropose) {
-            begin(open).propose(proposals.take(), host.takeover, open.number <= forgettableThrough);
+            Batch value = proposals.take();
+            // a repeat must not add to the load of a link or disk that is still busy with the first copy
+            open.transit = host.settings.timeout() / Limits.COMMAND * value.weight();
+            begin(open).propose(value, host.takeover, open.number <= forgettableThrough);
         } else if (process == null) {
             process = begin(open);
             process.join(host.takeover);
@@ -304,7 +308,7 @@ final class Window {
             return;
         }
         open.isDriven = true;
-        open.dueAt = host.now() + (host.settings.retry() << Math.min(open.timeouts, LONGEST_BACKOFF));
+        open.dueAt = host.now() + open.transit + (host.settings.retry() << Math.min(open.timeouts, LONGEST_BACKOFF));
         if (open.isDecided()) {
             host.schedule(replica);
         }

@@ -183,6 +183,7 @@ final class Operator {
                     refusal.length > 0
                             ? Event.CHANGE_REFUSED
                             : switch (change.kind()) {
+                                case WITHHELD -> Event.CHANGE_REFUSED;
                                 case VOTER -> Event.VOTER_ADDED;
                                 case LEARNER -> Event.LEARNER_ADDED;
                                 case REMOVE -> Event.MEMBER_REMOVED;
