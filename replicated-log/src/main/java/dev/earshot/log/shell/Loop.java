@@ -80,6 +80,11 @@ public final class Loop {
         }
     }
 
+    /** Whether it serves one host and its sockets, and not a local group. */
+    boolean hasSockets() {
+        return group instanceof NioEventLoopGroup;
+    }
+
     public EventLoop events() {
         return events;
     }

@@ -87,7 +87,7 @@ public final class Shell implements Ports, Network.Listener {
                         name,
                         setup.identity(),
                         random::nextLong,
-                        syncer,
+                        new Syncer(syncer, loop.hasSockets()),
                         this::synced,
                         DiskStore.SEGMENT_BYTES);
         try {
