@@ -20,6 +20,10 @@ class SmokeTest {
     @Test
     void every_engine_makes_decisions_and_the_table_has_a_row_for_them() {
         String row = Throughput.row(Algorithm.LAST_VOTING, 3, 4, 20_000_000);
+        if (row.contains("NaN")) {
+            // the CPU clock ticks every 10 ms, and on a loaded machine a short measurement can fall between two ticks
+            row = Throughput.row(Algorithm.LAST_VOTING, 3, 4, 1_000_000_000);
+        }
 
         assertThat(row).startsWith("| LastVoting | 3 | 4 | ").doesNotContain("NaN", "∞");
     }
