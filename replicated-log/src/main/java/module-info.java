@@ -12,4 +12,18 @@ open module dev.earshot.log {
     requires static org.jspecify;
 
     exports dev.earshot.log;
+    exports dev.earshot.log.data to
+            dev.earshot.cli;
+    exports dev.earshot.log.message to
+            dev.earshot.cli;
+    exports dev.earshot.log.ports to
+            dev.earshot.cli;
+    exports dev.earshot.log.replica to
+            dev.earshot.cli;
+    exports dev.earshot.log.session to
+            dev.earshot.cli;
+    exports dev.earshot.log.slot to
+            dev.earshot.cli;
+    exports dev.earshot.log.store to
+            dev.earshot.cli;
 }
