@@ -52,6 +52,7 @@
     <ecj.version>3.39.0</ecj.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <jackson.version>2.22.4</jackson.version>
+    <jedis.version>8.0.2</jedis.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>5.14.4</junit.version>
     <logback.version>1.6.6</logback.version>

@@ -28,7 +28,7 @@
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
     <!-- not managed in the parent, which users' projects import -->
     <dependency>
-      <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version><scope>test</scope>
+      <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version><scope>test</scope>
       <!-- Selenium's Guava brings its own version -->
       <exclusions><exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion></exclusions>
     </dependency>

@@ -130,6 +130,7 @@ abstract class Pending<T extends @Nullable Object> extends Job<T> {
         }
 
         @Override
+        @SuppressWarnings("NullAway") // it loses the nullness of a type argument through two superclasses
         public void answered(long index, byte[] refusal) {
             if (refusal.length == 0) {
                 succeed(null);

@@ -60,7 +60,7 @@ final class FrameFormat {
                 items += count;
             } while (next < messages.size());
         }
-        to.test(out);
+        boolean unused = to.test(out);
     }
 
     private static ByteBuf begin(Frame frame) {

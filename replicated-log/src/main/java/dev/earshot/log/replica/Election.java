@@ -121,7 +121,7 @@ final class Election {
             hasWon = false;
             nonce = 0;
             // in turn, so that candidates seldom meet
-            canvassAt = later(canvassAt, host.now() + Math.min(Math.max(rank - 1, 0), 3) * 2 * host.settings.retry());
+            canvassAt = later(canvassAt, host.now() + Math.min(Math.max(rank - 1, 0), 3) * 2L * host.settings.retry());
         }
         if (host.now() - canvassAt >= 0 && isQuorate()) {
             nonce = host.ports.random() | 1;

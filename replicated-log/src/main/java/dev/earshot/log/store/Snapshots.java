@@ -117,7 +117,10 @@ final class Snapshots {
 
     void close() {
         closing.writeLock().lock();
-        closed = true;
-        closing.writeLock().unlock();
+        try {
+            closed = true;
+        } finally {
+            closing.writeLock().unlock();
+        }
     }
 }
