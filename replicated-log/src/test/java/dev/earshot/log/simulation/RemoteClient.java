@@ -8,7 +8,6 @@ import dev.earshot.log.session.Session;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Session} outside the group. It is connected to one member at a time, and moves on when that is silent. */
@@ -91,17 +90,20 @@ final class RemoteClient {
     private final class Connection {
         private final Member member;
         private final long latency = world.about(world.scenario.latency());
-        private final Consumer<Answers> back = answers -> world.time.after(latency, () -> receive(answers));
         private final Set<Long> sessions = new TreeSet<>();
 
         Connection(Member member) {
             this.member = member;
         }
 
+        private void back(Answers answers) {
+            world.time.after(latency, () -> receive(answers));
+        }
+
         void send(Chunk chunk) {
             sessions.add(chunk.session());
             world.time.after(
-                    latency, () -> member.run(() -> member.replica(ledger).relay(chunk, back)));
+                    latency, () -> member.run(() -> member.replica(ledger).relay(chunk, this::back)));
         }
 
         void close() {
