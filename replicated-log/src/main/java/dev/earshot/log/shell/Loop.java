@@ -3,8 +3,11 @@ package dev.earshot.log.shell;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SelectStrategy;
 import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.util.IntSupplier;
 import io.netty.util.concurrent.FastThreadLocalThread;
+import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -36,12 +39,14 @@ public final class Loop {
 
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final List<Shell> shells = new ArrayList<>();
+    private final Spin spin = new Spin();
     private final Runnable turn = this::turn;
     private final long origin = System.nanoTime();
     private final EventLoopGroup group;
     private final EventLoop events;
     private final ExecutorService background;
     private final int steps;
+    private int ready;
     private boolean isAwake;
     private boolean isDraining;
     private @Nullable Future<?> timer;
@@ -50,7 +55,9 @@ public final class Loop {
     /** A loop whose threads start when they are needed. Only one with sockets can serve channels. */
     public Loop(String name, boolean hasSockets) {
         ThreadFactory own = work -> started(new LoopThread(work, "earshot-log-" + name));
-        group = hasSockets ? new NioEventLoopGroup(1, own) : new DefaultEventLoop(own);
+        group = hasSockets
+                ? new NioEventLoopGroup(1, own, SelectorProvider.provider(), () -> this::select)
+                : new DefaultEventLoop(own);
         events = group.next();
         background = worker(name + "-snapshots");
         steps = hasSockets ? 1 : LOCAL_STEPS;
@@ -59,6 +66,23 @@ public final class Loop {
     /** A further thread, which starts with its first task. The caller shuts it down, and {@link #awaitEnd} waits for it. */
     ExecutorService worker(String name) {
         return Executors.newSingleThreadExecutor(work -> started(new Thread(work, "earshot-log-" + name)));
+    }
+
+    /** Netty's choice between looking at the sockets and sleeping on them. */
+    private int select(IntSupplier readyNow, boolean hasTasks) throws Exception {
+        if (hasTasks) {
+            return readyNow.get();
+        }
+        return spin.until(() -> (ready = poll(readyNow)) > 0 || hasJobs()) ? ready : SelectStrategy.SELECT;
+    }
+
+    private static int poll(IntSupplier readyNow) {
+        try {
+            return readyNow.get();
+        } catch (Exception e) {
+            // Netty meets the failure again when it sleeps, and deals with it
+            return 0;
+        }
     }
 
     private Thread started(Thread thread) {
@@ -83,6 +107,11 @@ public final class Loop {
     /** Whether it serves one host and its sockets, and not a local group. */
     boolean hasSockets() {
         return group instanceof NioEventLoopGroup;
+    }
+
+    /** Whether a job waits for the loop. */
+    private boolean hasJobs() {
+        return inbox.get() != null;
     }
 
     public EventLoop events() {
@@ -224,6 +253,9 @@ public final class Loop {
             wake();
         } else if (deadline < alarm) {
             arm(deadline, now);
+        }
+        if (!isAwake && !hasSockets()) {
+            spin.until(this::hasJobs);
         }
     }
 

@@ -316,7 +316,11 @@ public final class Shell implements Ports, Network.Listener {
 
     private void synced() {
         syncs.incrementAndGet();
-        loop.execute(this::wake);
+        if (loop.events().inEventLoop()) {
+            wake();
+        } else {
+            loop.execute(this::wake);
+        }
     }
 
     void enqueue(String from, Frame frame) {
