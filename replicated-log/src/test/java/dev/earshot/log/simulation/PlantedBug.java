@@ -2,8 +2,7 @@ package dev.earshot.log.simulation;
 
 /** A change of the log's source, and the check that has to catch it. */
 enum PlantedBug {
-    APPLY_BEFORE_DECIDED(
-            Check.AGREEMENT, "replica/Window", "propose(value,", "propose(open.learned = value,"),
+    APPLY_BEFORE_DECIDED(Check.AGREEMENT, "replica/Window", "propose(value,", "propose(open.learned = value,"),
     LEASE_WITHOUT_BOUND(
             Check.LINEARIZABILITY,
             "replica/Reads",
