@@ -146,7 +146,11 @@ final class Election {
         peers.send(by, new Message.Support(canvass.nonce()));
         long timeout = host.settings.timeout();
         canvassAt = host.now() + timeout / 4 + Math.floorMod(host.ports.random(), timeout / 2);
-        nonce = 0;
+        // of two whose canvasses cross, only the later in turn withdraws; otherwise neither would win
+        Membership.Era era = state.membership.head();
+        if (era.process(by.name(), by.contact.disk) < era.process(host.name, host.disk)) {
+            nonce = 0;
+        }
         return true;
     }
 

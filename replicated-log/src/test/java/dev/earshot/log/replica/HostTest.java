@@ -23,6 +23,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The member p2, whose peers, clock and syncs the test plays. */
 class HostTest {
@@ -72,6 +74,24 @@ class HostTest {
         assertThat(sent).contains(new Sent("p0", new Message.Fetch()), new Sent("p1", new Message.Fetch()));
     }
 
+    @ParameterizedTest
+    @CsvSource({"p2, p1, true", "p1, p2, false"})
+    void of_two_canvasses_that_cross_the_first_in_turn_wins(String first, String second, boolean wins) {
+        receive("p0", 0, new Message.Genesis(new Config(List.of(voter("p0"), voter(first), voter(second)), "p0", 0)));
+        while (sent(Message.Canvass.class).isEmpty() && now < 3 * SETTINGS.timeout()) {
+            now += SETTINGS.retry();
+            receive("p1", 0, new Message.Status(true, false));
+            sync();
+        }
+
+        receive("p1", 0, new Message.Canvass(9));
+        receive("p1", 0, new Message.Support(sent(Message.Canvass.class).get(0).nonce()));
+        sync();
+
+        assertThat(sent).contains(new Sent("p1", new Message.Support(9)));
+        assertThat(sent(Message.Wake.class).isEmpty()).isNotEqualTo(wins);
+    }
+
     @Test
     void a_host_keeps_only_the_name_of_a_log_that_it_has_closed() {
         host.close(replica);
@@ -83,6 +103,21 @@ class HostTest {
 
     private static Seat voter(String name) {
         return new Seat(name, name + ":1", DISK, Seat.Role.VOTER);
+    }
+
+    private <M> List<M> sent(Class<M> kind) {
+        return sent.stream()
+                .map(Sent::message)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
+    }
+
+    private void sync() {
+        while (!syncs.isEmpty()) {
+            syncs.removeFirst().run();
+            host.step();
+        }
     }
 
     private void receive(String from, long commit, Message message) {
