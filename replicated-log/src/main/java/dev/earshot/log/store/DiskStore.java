@@ -5,8 +5,6 @@ import dev.earshot.runtime.identity.Identity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -14,8 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +37,6 @@ public final class DiskStore implements Store {
     private final Snapshots snapshots;
     private final EntryFormat format = new EntryFormat();
     private final Map<String, List<Entry>> recovered = new HashMap<>();
-    private Runnable onClosed = () -> {};
     private long requested;
     private volatile long synced;
     private volatile @Nullable UncheckedIOException failure;
@@ -82,19 +77,6 @@ public final class DiskStore implements Store {
             segments.close();
             throw e;
         }
-    }
-
-    /** Opens or creates the store in a folder, with a sync thread of its own. Otherwise like the other {@code open}. */
-    public static DiskStore open(Path folder, String member, Identity identity, Runnable onSynced) {
-        ExecutorService syncer = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, "earshot-log-sync-" + member);
-            thread.setDaemon(true);
-            return thread;
-        });
-        DiskStore store = open(
-                Volume.of(folder), member, identity, new SecureRandom()::nextLong, syncer, onSynced, SEGMENT_BYTES);
-        store.onClosed = syncer::shutdown;
-        return store;
     }
 
     /**
@@ -347,7 +329,6 @@ public final class DiskStore implements Store {
             String message = "the log store " + volume + " is closed";
             failure = new UncheckedIOException(message, new IOException(message));
             snapshots.close();
-            onClosed.run();
             try (volume) {
                 segments.close();
             } catch (IOException e) {

@@ -19,7 +19,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -220,16 +219,12 @@ class DiskStoreTest {
     void logs_of_any_name_are_kept_in_a_real_folder(@TempDir Path parent) throws Exception {
         List<String> logs = List.of("", "../x", "Log", "log", "CON", "\0\n", "\ud800", "?", "\u20ac".repeat(255));
         Path folder = parent.resolve("new/store");
-        Semaphore synced = new Semaphore(0);
         long disk;
-        try (DiskStore store = DiskStore.open(folder, "p0", IDENTITY, synced::release)) {
+        try (DiskStore store = open(Volume.of(folder), SEGMENT)) {
             disk = store.disk();
             for (String log : logs) {
                 Samples.snapshot(store, log, logs.indexOf(log), 1);
                 sync(store, log, chosen(10, logs.indexOf(log)));
-            }
-            while (store.synced() < logs.size()) {
-                synced.acquire();
             }
             assertThatThrownBy(() -> store.append("x".repeat(256), Samples.FOUNDED))
                     .hasMessage("the name of a log has at most 255 characters");
