@@ -10,7 +10,8 @@ enum Library {
     EARSHOT("Earshot", "log.EarshotCluster"),
     MICRORAFT("MicroRaft", "peers.MicroRaftCluster"),
     JGROUPS("jgroups-raft", "peers.JGroupsCluster"),
-    JRAFT("SOFAJRaft", "peers.JRaftCluster");
+    JRAFT("SOFAJRaft", "peers.JRaftCluster"),
+    FLOOR("floor", "log.Floor");
 
     final String title;
     private final String cluster;
@@ -33,9 +34,20 @@ enum Library {
         return this != JRAFT || setup.tcp();
     }
 
+    boolean isPeer() {
+        return this != EARSHOT && this != FLOOR;
+    }
+
+    /** The floor works only when the driver waits, so it has no open loop. */
+    List<Row> rows(Setup setup, Options options) {
+        return Row.of(setup, options).stream()
+                .filter(row -> this != FLOOR || !row.isOpen())
+                .toList();
+    }
+
     /** A peer sees none of Earshot's libraries, so it runs with the versions that it names itself. */
     String classPath() {
-        return this == EARSHOT
+        return !isPeer()
                 ? System.getProperty("java.class.path")
                 : "benchmarks/target/classes" + File.pathSeparator + System.getProperty("peers.class.path", "");
     }

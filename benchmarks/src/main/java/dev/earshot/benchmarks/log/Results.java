@@ -57,10 +57,12 @@ final class Results {
     }
 
     private Table closedLoop(Metric metric) {
-        boolean compares = libraries().contains(Library.EARSHOT) && libraries().size() > 1;
+        List<Library> libraries = libraries(metric == Metric.CPU_US);
+        boolean compares =
+                libraries.contains(Library.EARSHOT) && libraries.stream().anyMatch(Library::isPeer);
         List<String> heads = labels("members", "transport", "store", "bytes");
         heads.add("in flight");
-        libraries().forEach(library -> heads.add(library.title));
+        libraries.forEach(library -> heads.add(library.title));
         if (compares) {
             heads.add(metric == Metric.PER_SECOND ? "Earshot ÷ best peer" : "best peer ÷ Earshot");
         }
@@ -68,7 +70,7 @@ final class Results {
         for (Row row : rows(false)) {
             List<String> cells = labels(row);
             cells.add(Table.count(row.inFlight()));
-            cells.addAll(cells(row, library -> Table.number(median(library, row, metric))));
+            cells.addAll(cells(libraries, row, library -> Table.number(median(library, row, metric))));
             if (compares) {
                 cells.add(advantage(row, metric));
             }
@@ -79,11 +81,12 @@ final class Results {
 
     private Table openLoop() {
         List<String> heads = labels("members", "transport", "store", "bytes");
-        libraries().forEach(library -> heads.add(library.title));
+        libraries(false).forEach(library -> heads.add(library.title));
         Table table = new Table(heads.indexOf("bytes"), heads);
         for (Row row : rows(true)) {
             List<String> cells = labels(row);
             cells.addAll(cells(
+                    libraries(false),
                     row,
                     library -> Stream.of(Metric.P50_US, Metric.P99_US, Metric.P999_US)
                             .map(metric -> Table.count(Math.round(median(library, row, metric))))
@@ -95,8 +98,8 @@ final class Results {
 
     /** Above 1 where Earshot is ahead. Empty if a system failed, since that one might have been the best. */
     private String advantage(Row row, Metric metric) {
-        double[] peers = libraries().stream()
-                .filter(library -> library != Library.EARSHOT && library.supports(row.setup()))
+        double[] peers = libraries(false).stream()
+                .filter(library -> library.isPeer() && library.supports(row.setup()))
                 .mapToDouble(library -> median(library, row, metric))
                 .toArray();
         double own = median(Library.EARSHOT, row, metric);
@@ -106,8 +109,8 @@ final class Results {
         return Double.isNaN(ratio) ? "" : String.format(Locale.ROOT, "%.2f", ratio);
     }
 
-    private List<String> cells(Row row, Function<Library, String> figures) {
-        return libraries().stream()
+    private List<String> cells(List<Library> libraries, Row row, Function<Library, String> figures) {
+        return libraries.stream()
                 .map(library -> !library.supports(row.setup())
                         ? ""
                         : Double.isNaN(median(library, row, Metric.PER_SECOND)) ? "failed" : figures.apply(library))
@@ -147,8 +150,14 @@ final class Results {
         return labels;
     }
 
-    private List<Library> libraries() {
-        return samples.stream().map(Sample::library).distinct().sorted().toList();
+    /** The floor has one thread, so it bounds only the CPU. */
+    private List<Library> libraries(boolean withFloor) {
+        return samples.stream()
+                .map(Sample::library)
+                .filter(library -> withFloor || library != Library.FLOOR)
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private List<Row> rows(boolean open) {

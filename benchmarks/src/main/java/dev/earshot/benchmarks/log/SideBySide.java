@@ -12,7 +12,7 @@ import java.util.Map;
 /** Runs a {@link Trial} for each setup and system, the systems of a setup one after the other. */
 final class SideBySide {
     static final List<Option> OPTIONS = List.of(
-            Option.among("system", "earshot,microraft,jgroups,jraft"),
+            Option.among("system", "earshot,microraft,jgroups,jraft,floor"),
             Option.among("transport", "local,tcp"),
             Option.among("store", "memory,synced"),
             new Option("members", "3", Option.listOf("[2-9]"), "integers from 2 to 9, with commas"),
@@ -66,7 +66,7 @@ final class SideBySide {
         try (Scratch scratch = Scratch.in(options)) {
             arguments.add(scratch.path().toString());
             try (Jvm jvm = new Jvm(library.classPath(), Trial.class, arguments)) {
-                for (Row row : Row.of(setup, options)) {
+                for (Row row : library.rows(setup, options)) {
                     Results.Sample sample = new Results.Sample(library, row, run, figures(jvm.next()));
                     results.add(sample);
                     System.err.println(sample.csv());

@@ -24,7 +24,7 @@ final class Trial {
         Setup setup = Setup.of(options.text("members"), options.text("transport"), options.text("store"));
         this.options = options;
         library = Library.of(options.text("system"));
-        rows = Row.of(setup, options);
+        rows = library.rows(setup, options);
         machines = Checksum.forMembers(setup.members());
         driver = new Driver(library.start(setup, machines, directory));
     }

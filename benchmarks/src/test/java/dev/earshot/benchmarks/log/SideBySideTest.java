@@ -40,10 +40,11 @@ class SideBySideTest {
         results.add(sample(Library.EARSHOT, 3, 700, 1));
         results.add(sample(Library.MICRORAFT, 1, 400, 5));
         results.add(sample(Library.JGROUPS, 1, 300, 1));
+        results.add(sample(Library.FLOOR, 1, 900, 0.5));
 
         assertThat(results.markdown())
                 .contains("| local | memory | 16 | 64 | 600 | 400 | 300 | 1.50 |")
-                .contains("| local | memory | 16 | 64 | 2.00 | 5.00 | 1.00 | 0.50 |");
+                .contains("| local | memory | 16 | 64 | 2.00 | 5.00 | 1.00 | 0.50 | 0.50 |");
     }
 
     @Test
