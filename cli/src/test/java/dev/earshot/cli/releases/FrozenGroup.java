@@ -63,7 +63,7 @@ enum FrozenGroup {
 
     /** Unpacks its folder, with the journals of this format. */
     Path unpack(int format, Path into) throws IOException {
-        Path archive = Release.SECOND.file(format == 1 ? "journals.zip" : "../0.2.0/journals.zip");
+        Path archive = (format == 1 ? Release.SECOND : Release.THIRD).file("journals.zip");
         try (ZipFile zip = new ZipFile(archive.toFile())) {
             for (ZipEntry entry : zip.stream().toList()) {
                 if (entry.getName().startsWith(groupName() + "/")) {

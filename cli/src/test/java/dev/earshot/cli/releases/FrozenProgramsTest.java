@@ -36,9 +36,19 @@ class FrozenProgramsTest {
         assertReturnsWhatItDid(release, release.compiled());
     }
 
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
+    void class_files_run_without_being_compiled_again(Release release) throws Exception {
+        assertReturnsWhatItDid(release, release.file("classes.jar"));
+    }
+
+    @Tag("slow")
     @Test
-    void class_files_of_the_second_release_run_without_being_compiled_again() throws Exception {
-        assertReturnsWhatItDid(Release.SECOND, Release.SECOND.file("classes.jar"));
+    void class_files_with_a_lemma_and_guided_proofs_are_proved() throws Exception {
+        try (URLClassLoader loader = Release.loader(Release.THIRD.file("classes.jar"))) {
+            assertThat(loader.loadClass("library.Calls").getMethod("verify").invoke(null))
+                    .isEqualTo(Files.readAllLines(Release.THIRD.file("sources/library/verify.txt")));
+        }
     }
 
     private static void assertReturnsWhatItDid(Release release, Path classes) throws Exception {

@@ -84,9 +84,10 @@ class FrozenResultsTest {
         assertThat(List.of(missing.exit(), twice.exit())).containsOnly(3);
     }
 
-    @Test
-    void a_folder_of_the_second_release_is_continued_to_the_bytes_of_a_new_one() throws IOException {
-        Path old = Release.SECOND.copy("experiment", folder);
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
+    void a_folder_is_continued_to_the_bytes_of_a_new_one(Release release) throws IOException {
+        Path old = release.copy("experiment", folder);
 
         Answered continued = experiment("experiment", 8);
         experiment("new", 8);
@@ -95,7 +96,7 @@ class FrozenResultsTest {
         assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(folder.resolve("new/runs.csv"));
         assertThat(old.resolve("experiment.txt")).hasSameBinaryContentAs(folder.resolve("new/experiment.txt"));
         assertThat(Files.readAllLines(old.resolve("runs.csv")))
-                .containsAll(Files.readAllLines(Release.SECOND.file("experiment/runs.csv")));
+                .containsAll(Files.readAllLines(release.file("experiment/runs.csv")));
     }
 
     @Test

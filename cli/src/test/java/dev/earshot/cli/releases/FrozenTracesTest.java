@@ -47,7 +47,10 @@ class FrozenTracesTest {
         "FIRST, MajorityVote-agreement, 1",
         "SECOND, LastVoting, 0",
         "SECOND, explore-MajorityVote-agreement, 1",
-        "SECOND, explore-AlteredVote-agreement, 1"
+        "SECOND, explore-AlteredVote-agreement, 1",
+        "THIRD, verify-MajorityVote-agreement, 1",
+        "THIRD, simulate-LastVoting, 0",
+        "THIRD, tagged-LastVoting, 0"
     })
     void other_traces_replay_without_a_migration(Release release, String name, int exit) throws IOException {
         Answered ran = Answered.in(

@@ -19,7 +19,8 @@ import javax.tools.ToolProvider;
 /** A release, with its frozen programs and files. */
 enum Release {
     FIRST("8e09b3b"),
-    SECOND("20329b77");
+    SECOND("20329b77"),
+    THIRD("0.2.0");
 
     private static final Map<Release, Path> COMPILED = new ConcurrentHashMap<>();
 

@@ -1,0 +1,171 @@
+package dev.earshot.cli.releases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.cli.log.kv.KeyValueStore;
+import dev.earshot.cli.log.resp.Access;
+import dev.earshot.cli.log.resp.RespServer;
+import dev.earshot.cli.log.resp.Service;
+import dev.earshot.cli.log.resp.Wire;
+import dev.earshot.log.LocalGroup;
+import dev.earshot.log.LogHost;
+import dev.earshot.log.LogStatus;
+import dev.earshot.log.Read;
+import dev.earshot.log.ReplicatedLog;
+import dev.earshot.runtime.akka.cluster.Loopback;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The folders are opened by local groups, which never dial the addresses that the folders hold. */
+class FrozenLogsTest {
+    /** Times to live count from here, which is after the log's time and before the deadlines. */
+    private static final Clock LATER = Clock.fixed(Instant.parse("2100-01-01T00:00:00Z"), ZoneOffset.UTC);
+
+    @TempDir
+    Path folder;
+
+    /** Unpacks the folders of a group, under the names that a local group gives them. */
+    private Path unpack(String group) throws IOException {
+        try (ZipFile zip = new ZipFile(Release.THIRD.file("logs.zip").toFile())) {
+            for (ZipEntry entry : zip.stream().toList()) {
+                if (entry.getName().startsWith(group + "/")) {
+                    Path file = folder.resolve(entry.getName().replace("-log/", "/"));
+                    Files.createDirectories(file.getParent());
+                    Files.copy(zip.getInputStream(entry), file);
+                }
+            }
+        }
+        return folder.resolve(group);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static List<String> lines(Path classes, String program, Path given) throws Exception {
+        try (URLClassLoader loader = Release.loader(classes)) {
+            Object made =
+                    loader.loadClass("library." + program).getConstructor().newInstance();
+            return ((Function<Path, List<String>>) made).apply(given);
+        }
+    }
+
+    private static List<String> released(String program) throws IOException {
+        return Files.readAllLines(Release.THIRD.file("sources/library/" + program + ".txt"));
+    }
+
+    @Test
+    void class_files_on_a_local_group_return_what_they_did() throws Exception {
+        assertThat(lines(Release.THIRD.file("classes.jar"), "LocalLog", folder)).isEqualTo(released("LocalLog"));
+    }
+
+    @Tag("slow")
+    @Test
+    void a_program_that_is_compiled_again_goes_on_with_the_folders_of_its_own_protocol() throws Exception {
+        List<String> twice = released("LocalLog").stream()
+                .map(line -> line.replace("defgh", "defghdefgh"))
+                .toList();
+
+        assertThat(lines(Release.THIRD.compiled(), "LocalLog", unpack("thirds")))
+                .isEqualTo(twice)
+                .isNotEqualTo(released("LocalLog"));
+    }
+
+    @Tag("slow")
+    @Test
+    void class_files_on_a_host_and_its_clients_return_what_they_did() throws Exception {
+        assertThat(lines(Release.THIRD.file("classes.jar"), "DeployedLog", Loopback.write(folder, 1, "")))
+                .isEqualTo(released("DeployedLog"));
+    }
+
+    /** p0 was removed, p1 was stopped before the last two writes, and the others were killed. */
+    @Test
+    void the_folders_of_a_key_value_store_have_its_keys_deadlines_and_members() throws IOException {
+        LogHost.Builder builder = LogHost.builder()
+                .patience(Duration.ofMinutes(2))
+                .notices(line -> {})
+                .directory(unpack("kv"));
+        try (LocalGroup group = builder.local(4)) {
+            List<KeyValueStore> stores =
+                    List.of(new KeyValueStore(), new KeyValueStore(), new KeyValueStore(), new KeyValueStore());
+            List<ReplicatedLog<KeyValueStore>> logs = group.open(KeyValueStore.LOG, stores.iterator()::next);
+
+            for (int p = 1; p <= 3; p++) {
+                assertThat(replies(
+                                logs.get(p),
+                                stores.get(p),
+                                "MGET early changed binary lease later deleted ballast expired",
+                                "DBSIZE",
+                                "PTTL early",
+                                "PTTL lease",
+                                "PTTL later",
+                                "INCR count"))
+                        .as("at p%d", p)
+                        .containsExactly(
+                                "*8 $1 1 $2 34 $4 \0\377\r\n $5 early $4 late $-1 $-1 $-1",
+                                ":6",
+                                ":-1",
+                                ":851630301432",
+                                ":851630372129",
+                                ":" + (5 + p));
+                assertThat(logs.get(p).status().members())
+                        .map(LogStatus.Member::address)
+                        .containsExactly("127.0.0.1:23711", "127.0.0.1:23712", "127.0.0.1:23713");
+            }
+            // p3 must vote
+            group.stop(2);
+            assertThat(replies(logs.get(1), stores.get(1), "INCR count")).containsExactly(":9");
+        }
+    }
+
+    private static List<String> replies(ReplicatedLog<KeyValueStore> log, KeyValueStore store, String... requests)
+            throws IOException {
+        Service service = new Service(log, store, Read.LINEARIZABLE, LATER, true, Long.MAX_VALUE);
+        Access access = new Access(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, null);
+        try (RespServer server = new RespServer(service, access);
+                Wire wire = new Wire(Integer.parseInt(server.address().replaceFirst(".*:", "")))) {
+            List<String> replies = new ArrayList<>();
+            // one at a time, since a read in a pipeline with a write counts from the log's time
+            for (String request : requests) {
+                replies.addAll(wire.ask(request));
+            }
+            return replies;
+        }
+    }
+
+    /** Its figures are of the log's code, which may improve. */
+    @Tag("slow")
+    @Test
+    void an_experiment_on_a_compiled_protocol_has_the_columns_and_rows_that_it_had() throws IOException {
+        String arguments = "log experiment library.Thirds --n 4 --runs 2 --duration 200ms --crash-leader 100ms"
+                + " --timeout 20ms --csv runs.csv --classpath classes.jar";
+        Release.THIRD.copy("classes.jar", folder);
+        List<String> frozen = Files.readAllLines(Release.THIRD.file("log-experiment.csv"));
+
+        Answered ran = Answered.in(folder, (Object[]) arguments.split(" "));
+
+        assertThat(ran.exit()).as(ran.err()).isZero();
+        List<String> lines = Files.readAllLines(folder.resolve("runs.csv"));
+        assertThat(lines.get(0).split(",")).startsWith(frozen.get(0).split(","));
+        assertThat(protocolsAndSeeds(lines)).isEqualTo(protocolsAndSeeds(frozen));
+    }
+
+    private static List<List<String>> protocolsAndSeeds(List<String> lines) {
+        return lines.stream()
+                .map(line -> List.of(line.split(",")).subList(0, 2))
+                .toList();
+    }
+}
