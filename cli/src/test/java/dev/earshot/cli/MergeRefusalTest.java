@@ -118,20 +118,12 @@ class MergeRefusalTest {
     }
 
     @Test
-    void the_merge_needs_the_code_and_the_version_of_the_shards() throws IOException {
+    void the_merge_needs_the_protocol_of_the_shards_and_knows_their_format() throws IOException {
         rewriteBoth(text -> text.replaceFirst("(content of \\S+OneThirdRule\t)\\w+", "$1" + "a".repeat(64)));
         assertThat(refusal("merge o"))
                 .matches("'" + FIRST + "' was made with content of \\S+OneThirdRule a{12}, and here is content of"
                         + " \\S+OneThirdRule [0-9a-f]{12}; merge with the Earshot, classes and files that the shards"
                         + " had");
-
-        rewriteBoth(text -> text.replaceFirst("(content of Earshot\t)\\w+", "$1" + "b".repeat(64)));
-        assertThat(refusal("merge o")).contains("was made with content of Earshot bbbbbbbbbbbb, and here is");
-
-        rewriteBoth(text -> text.replaceFirst("study\tEarshot\t.*", "study\tEarshot\t9.9"));
-        assertThat(refusal("merge o"))
-                .matches("'" + FIRST + "' was made by Earshot 9.9, and this is Earshot .*; merge with the version that"
-                        + " made the shards");
 
         rewriteBoth(text -> text.replace("earshot-shard/1", "earshot-shard/2"));
         assertThat(refusal("merge o"))

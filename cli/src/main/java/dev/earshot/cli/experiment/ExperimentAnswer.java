@@ -24,6 +24,9 @@ import java.util.stream.Collectors;
  * @param undecided the fraction of the instances of a setting that may be undecided
  */
 record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<String, String> environment) {
+    /** What stands in the environment before the name of code or of a file whose hash it has. */
+    static final String CONTENT_OF = "content of ";
+
     /** More lines are not read; they are in the files. */
     private static final int MOST_LINES = 60;
 
@@ -138,9 +141,11 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
     /** A line for each algorithm, with the hash and the origin of its classes. */
     private String origins() {
         return summary.experiment().settings().stream()
-                .map(setting -> setting.protocol())
-                .map(protocol -> "  " + protocol.name() + ": "
-                        + AnswerFormat.classes(protocol.identity(), protocol.origin()) + "\n")
+                .map(setting -> "  " + setting.protocol().name() + ": "
+                        + AnswerFormat.classes(
+                                environment.get(CONTENT_OF + setting.texts().get(Key.PROTOCOL)),
+                                setting.protocol().origin())
+                        + "\n")
                 .distinct()
                 .collect(Collectors.joining());
     }

@@ -21,6 +21,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.shard.Attempt;
 import dev.earshot.cli.shard.MergeCommand;
+import dev.earshot.cli.shard.Provenance;
 import dev.earshot.cli.shard.Shard;
 import dev.earshot.cli.shard.ShardOption;
 import dev.earshot.cli.shard.Shardable;
@@ -137,15 +138,13 @@ public final class ExperimentCommand extends Question implements Shardable {
             return shard(
                     console, ExperimentShards.making(experiment, shard.get().count()), entries, shard.get(), relative);
         } else if (shards.isPresent()) {
-            ExperimentShards records = ExperimentShards.merging(experiment, shards.get());
-            shards.get().require(records.study(spec, entries));
-            return reported(console, experiment, relative, records.machine(), out -> records.merge(shards.get(), out));
+            return merged(console, experiment, entries, shards.get(), relative);
         }
         return reported(
                 console,
                 experiment,
                 relative,
-                Origin.machine(),
+                environment(console, experiment, Origin.machine()),
                 out -> swept(console, out, progress -> sweep(console, experiment, out, progress)));
     }
 
@@ -166,9 +165,28 @@ public final class ExperimentCommand extends Question implements Shardable {
         }
     }
 
+    private Answer merged(
+            Console console, Experiment experiment, List<SettingLine> entries, Shards shards, Path relative)
+            throws InterruptedException {
+        ExperimentShards records = ExperimentShards.merging(experiment, shards);
+        Provenance provenance = shards.compare(console, records.study(spec, entries), records::isCode);
+        Map<String, String> environment = environment(console, experiment, records.machine());
+        if (provenance != Provenance.THIS_EARSHOT) {
+            environment.put(
+                    "merged by", environment.put("earshot", shards.study().earshot()));
+            records.origins(shards).forEach((name, hash) -> environment.put(ExperimentAnswer.CONTENT_OF + name, hash));
+        }
+        return reported(console, experiment, relative, environment, out -> {
+            try (ProgressBar bar = new ProgressBar(console, "runs", 1)) {
+                return records.merge(
+                        shards, provenance, out, localThreads(), (done, all, earlier) -> bar.at(done, all, "runs"));
+            }
+        });
+    }
+
     /** @param inFolder puts all runs into the folder */
     private Answer reported(
-            Console console, Experiment experiment, Path relative, Map<String, String> machine, Runs<Path> inFolder)
+            Console console, Experiment experiment, Path relative, Map<String, String> environment, Runs<Path> inFolder)
             throws InterruptedException {
         console.folders().take(console, relative, "--out");
         Path out = console.resolve(relative);
@@ -176,7 +194,6 @@ public final class ExperimentCommand extends Question implements Shardable {
             List<Run> runs = inFolder.with(out);
             noteDown(console, runs);
             Summary summary = Summary.of(experiment, runs);
-            Map<String, String> environment = environment(console, experiment, machine);
             ExperimentReport.write(summary, out, environment);
             Answer answer =
                     new ExperimentAnswer(summary, undecided, relative, environment).answer(kept(console, summary));
@@ -325,7 +342,7 @@ public final class ExperimentCommand extends Question implements Shardable {
         environment.put("earshot", new Version().getVersion()[0].substring("earshot ".length()));
         environment.put("commit", Commit.of(console.directory()).orElse("unknown"));
         environment.putAll(machine);
-        experiment.origins().forEach((name, hash) -> environment.put("content of " + name, hash));
+        experiment.origins().forEach((name, hash) -> environment.put(ExperimentAnswer.CONTENT_OF + name, hash));
         for (Setting setting : experiment.settings()) {
             environment.put(
                     "origin of " + setting.protocol().type().getName(),

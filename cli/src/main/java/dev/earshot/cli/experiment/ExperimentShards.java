@@ -2,10 +2,12 @@ package dev.earshot.cli.experiment;
 
 import dev.earshot.cli.shard.Attempt;
 import dev.earshot.cli.shard.Fields;
+import dev.earshot.cli.shard.Provenance;
 import dev.earshot.cli.shard.Shards;
 import dev.earshot.cli.shard.Study;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.SettingLine;
+import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.experiment.run.ExperimentRunner;
 import dev.earshot.runtime.experiment.run.Measurements;
 import dev.earshot.runtime.experiment.run.Metric;
@@ -13,6 +15,7 @@ import dev.earshot.runtime.experiment.run.Origin;
 import dev.earshot.runtime.experiment.run.Rows;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.experiment.run.ShardedExperiment;
+import dev.earshot.runtime.latency.DelayFile;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.itf.ItfFile;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Model.CommandSpec;
@@ -41,6 +45,9 @@ final class ExperimentShards {
 
     /** A longer trace might not fit in a line of the file once it is escaped. */
     private static final int MAX_TRACE = 600_000;
+
+    /** Of another Earshot's shards, the first run of this many settings is repeated. */
+    private static final int CHECKED = 16;
 
     private final Experiment experiment;
     private final ShardedExperiment sharded;
@@ -115,14 +122,52 @@ final class ExperimentShards {
         return runs;
     }
 
+    /** Whether a name among the origins of the experiment is that of a protocol or a model, and not of a file. */
+    boolean isCode(String name) {
+        return !DelayFile.isNamedBy(name);
+    }
+
+    /** The hashes that the experiment's code and files had when the shards were made. */
+    Map<String, String> origins(Shards shards) {
+        Map<String, String> origins = new LinkedHashMap<>(experiment.origins());
+        origins.replaceAll((name, here) -> shards.study().content(name));
+        return origins;
+    }
+
     /** Writes the runs of all shards to the folder; these runs. */
-    List<Run> merge(Shards shards, Path folder) {
-        List<Run> runs = new ArrayList<>();
+    List<Run> merge(Shards shards, Provenance provenance, Path folder, int threads, ExperimentRunner.Progress progress)
+            throws InterruptedException {
+        List<Run> stored = new ArrayList<>();
         for (int index = 0; index < shards.count(); index++) {
             int shard = index;
-            shards.records(shard, record -> runs.add(run(record, shard)));
+            shards.records(shard, record -> stored.add(run(record, shard)));
         }
-        return sharded.merge(runs, folder, machine);
+        List<Run> runs = sharded.merge(stored);
+        sharded.firstChanged(checked(runs, provenance), threads, progress).ifPresent(run -> {
+            throw shards.changed("run " + run.repetition() + " of setting " + run.setting()
+                    + " has other figures here than in the shards");
+        });
+        // under the hashes of the shards, so that other code does not continue the folder unchecked
+        sharded.write(runs, folder, machine, shards.study().code(), origins(shards));
+        return runs;
+    }
+
+    /** The runs that are repeated as a check. */
+    private List<Run> checked(List<Run> runs, Provenance provenance) {
+        Predicate<Run> simulated =
+                run -> !experiment.settings().get(run.setting()).parameters().real();
+        return switch (provenance) {
+            case THIS_EARSHOT -> List.of();
+            case OTHER_EARSHOT -> {
+                Summary summary = Summary.of(experiment, runs);
+                Stream<Run> shown = Stream.concat(summary.broken().stream(), summary.drawn().stream());
+                Stream<Run> first = runs.stream()
+                        .filter(simulated.and(run -> run.repetition() == 0))
+                        .limit(CHECKED);
+                yield Stream.concat(first, shown.filter(simulated)).toList();
+            }
+            case OTHER_CLASSES -> runs.stream().filter(simulated).toList();
+        };
     }
 
     private List<String> record(Run run) {

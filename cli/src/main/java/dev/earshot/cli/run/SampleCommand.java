@@ -140,15 +140,14 @@ public final class SampleCommand extends Question implements Shardable {
             return ShardedSeries.run(console, SampleSeries.study(spec, algorithm), shard.get(), folder, series);
         }
         Sample sample = sharding.merged().isPresent()
-                ? merged(sharding.merged().get(), algorithm, sampler, runs)
+                ? merged(console, sharding.merged().get(), algorithm, sampler, runs)
                 : sample(console, algorithm, sampler, runs);
         return answer(console, algorithm, predicate, sample);
     }
 
-    private Sample merged(Shards shards, Protocol<?> algorithm, SamplerText sampler, int runs) {
-        shards.require(SampleSeries.study(spec, algorithm));
+    private Sample merged(Console console, Shards shards, Protocol<?> algorithm, SamplerText sampler, int runs) {
         SampleSeries series = new SampleSeries(sampler.read(algorithm, group.n), runs, this::isInterrupted);
-        ShardedSeries.merge(shards, series);
+        ShardedSeries.merge(console, shards, SampleSeries.study(spec, algorithm), series);
         return series.sum();
     }
 

@@ -129,8 +129,7 @@ public final class SimulateCommand extends Question implements Shardable {
                 if (shard.isPresent()) {
                     return ShardedSeries.run(console, series.study(spec), shard.get(), options.folder, series);
                 }
-                shards.get().require(series.study(spec));
-                ShardedSeries.merge(shards.get(), series);
+                ShardedSeries.merge(console, shards.get(), series.study(spec), series);
             }
         } else {
             simulate(console, setting, all);

@@ -33,8 +33,10 @@ final class SimulateSeries<P extends RoundProcess<?, ?>> implements Series, Auto
     private final int size;
     private final int threads;
     private final BooleanSupplier interrupted;
-    /** Null until a stretch is made. Stretches follow each other without gaps. */
+    /** Null until a stretch is made. The stretches before one end follow each other without gaps. */
     private @Nullable RunsAhead<P> ahead;
+
+    private int aheadEnd;
 
     /** The runs of the algorithm, inputs and seeds of the sum, to which they are added. */
     SimulateSeries(Setting setting, Simulated<P> sum, int size, int threads, BooleanSupplier interrupted) {
@@ -73,7 +75,9 @@ final class SimulateSeries<P extends RoundProcess<?, ?>> implements Series, Auto
 
     @Override
     public Stretch make(int first, int end) {
-        if (ahead == null) {
+        if (ahead == null || end != aheadEnd) {
+            close();
+            aheadEnd = end;
             ahead = new RunsAhead<>(sum.maker(setting), first, end, threads, interrupted);
         }
         // the answer shows the first run of all, so the merge repeats it, and it stands alone

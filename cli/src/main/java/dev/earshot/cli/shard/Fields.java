@@ -79,6 +79,10 @@ public final class Fields {
         return ShardFile.damaged(file, "line " + line + " is no record of this shard");
     }
 
+    List<String> unread() {
+        return fields.subList(next, fields.size());
+    }
+
     List<String> all() {
         return fields;
     }

@@ -68,10 +68,6 @@ public final class MergeCommand implements Command {
     public Exit run(Console console) throws Exception {
         Shards shards = Shards.read(console, places);
         Study study = shards.study();
-        if (!study.text(Study.VERSION).equals(Study.version())) {
-            throw new InputException("'" + shards.name(0) + "' was made by " + study.show(Study.VERSION)
-                    + ", and this is Earshot " + Study.version() + "; merge with the version that made the shards");
-        }
         CommandLine line = spec.root().subcommands().get(study.command());
         if (line == null || !(line.getCommand() instanceof Shardable command)) {
             throw ShardFile.damaged(shards.name(0), "'" + study.command() + "' is no command that has shards");

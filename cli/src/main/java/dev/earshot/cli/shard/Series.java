@@ -25,7 +25,8 @@ public interface Series {
 
     /**
      * Makes some runs from the first on, all before the end, without adding them to the sum. Where the stretch ends
-     * depends only on the arguments, so that a shard that was interrupted writes the same file.
+     * depends only on the arguments, so that a shard that was interrupted writes the same file, and a later release
+     * can check it.
      *
      * @throws CancellationException if the process is told to end
      */

@@ -7,6 +7,7 @@ import dev.earshot.cli.report.Answer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 
 /**
  * One shard of a series: a range of consecutive runs. It stops at its first failing run and keeps only that run's
@@ -15,6 +16,9 @@ import java.util.concurrent.CancellationException;
 public final class ShardedSeries {
     private static final String RUNS = "runs";
     private static final String FAILING = "failing";
+
+    /** Of another Earshot's shards, the stretches that begin before this run are repeated. */
+    private static final int CHECKED = 256;
 
     private final Series series;
     private final int first;
@@ -98,26 +102,50 @@ public final class ShardedSeries {
         return runs;
     }
 
-    /** Adds the runs of all shards to the sum of the series, up to the first that fails. */
-    public static void merge(Shards shards, Series series) {
+    /**
+     * Adds the runs of all shards to the sum of the series, up to the first that fails.
+     *
+     * @param here the study of the series
+     * @throws InputException if the shards are not of that study
+     */
+    public static void merge(Console console, Shards shards, Study here, Series series) {
+        Provenance provenance = shards.compare(console, here, name -> true);
+        int checked = switch (provenance) {
+            case THIS_EARSHOT -> 0;
+            case OTHER_EARSHOT -> CHECKED;
+            case OTHER_CLASSES -> series.size();
+        };
+        Function<String, InputException> differs =
+                provenance == Provenance.THIS_EARSHOT ? ShardedSeries::unrepeatable : shards::changed;
         for (int index = 0; index < shards.count(); index++) {
             ShardedSeries shard = new ShardedSeries(series, new Shard(index, shards.count()));
             String name = shards.name(index);
             shards.records(index, record -> {
                 int runs = shard.pass(record);
-                if (runs > 0 && !series.add(shard.next - runs, runs, record)) {
-                    throw unrepeatable("run " + (shard.next - runs) + " has other figures here than in '" + name + "'");
+                int from = shard.next - runs;
+                if (runs > 0 && from < checked && !shard.makes(from, runs, record)) {
+                    throw differs.apply(
+                            (runs == 1 ? "run " + from + " has" : "runs " + from + " to " + (shard.next - 1) + " have")
+                                    + " other figures here than in '" + name + "'");
+                } else if (runs > 0 && !series.add(from, runs, record)) {
+                    throw differs.apply("run " + from + " has other figures here than in '" + name + "'");
                 }
             });
             if (shard.failing) {
                 if (!series.repeat(shard.next)) {
-                    throw unrepeatable("run " + shard.next + " failed in '" + name + "', and does not here");
+                    throw differs.apply("run " + shard.next + " failed in '" + name + "', and does not here");
                 }
                 return;
             } else if (shard.next < shard.end) {
                 throw ShardFile.damaged(name, "it lacks the runs from " + shard.next + " on");
             }
         }
+    }
+
+    /** Whether the stretch that is made here has the figures that are left to read in the record. */
+    private boolean makes(int from, int runs, Fields record) {
+        Series.Stretch stretch = series.make(from, end);
+        return stretch.runs() == runs && stretch.figures().equals(record.unread());
     }
 
     private static InputException unrepeatable(String what) {

@@ -16,6 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** All shards of one study, each whole. */
 public final class Shards {
@@ -145,15 +146,47 @@ public final class Shards {
     }
 
     /**
-     * Checks that the code and the files here are those of the shards: single runs are repeated with them.
+     * Compares the code and the files here with those of the shards, since runs are repeated with them. Another Earshot
+     * is a note.
      *
-     * @throws InputException if they are not
+     * @param isCode whether the content of this name may have classes, whose hash can change with Earshot's
+     * @throws InputException if they differ in more than an upgrade of Earshot explains
      */
-    public void require(Study here) {
-        study().difference(here).ifPresent(fact -> {
-            throw new InputException("'" + firstName + "' was made with " + study().show(fact) + ", and here is "
-                    + here.show(fact) + "; merge with the Earshot, classes and files that the shards had");
-        });
+    public Provenance compare(Console console, Study here, Predicate<String> isCode) {
+        List<String> differences = study().differences(here);
+        boolean upgraded = differences.contains(Study.VERSION) || differences.contains(Study.CODE);
+        Optional<String> classes = Optional.empty();
+        for (String fact : differences) {
+            boolean inShards = study().facts().containsKey(fact);
+            if (fact.equals(Study.VERSION) || fact.equals(Study.CODE)) {
+                continue;
+            } else if (upgraded && !inShards && fact.startsWith("--")) {
+                // an option that is younger than the shards, at its default
+                continue;
+            }
+            String both = study().show(fact) + ", and here is " + here.show(fact);
+            boolean ofCode = fact.startsWith(Study.CONTENT) && isCode.test(fact.substring(Study.CONTENT.length()));
+            if (!(upgraded && ofCode && inShards && here.facts().containsKey(fact))) {
+                throw new InputException("'" + firstName + "' was made with " + both
+                        + "; merge with the Earshot, classes and files that the shards had");
+            }
+            classes = classes.or(() -> Optional.of(both));
+        }
+        if (!upgraded) {
+            return Provenance.THIS_EARSHOT;
+        }
+        console.err()
+                .println("note: the figures are those of the Earshot " + study().earshot() + " that made the shards"
+                        + classes.map(both -> " with " + both + "; all runs that are not in real time")
+                                .orElse("; a few runs that are not in real time")
+                        + " are repeated as a check");
+        return classes.isPresent() ? Provenance.OTHER_CLASSES : Provenance.OTHER_EARSHOT;
+    }
+
+    /** The error for a run of another Earshot that comes out differently here. */
+    public InputException changed(String what) {
+        return new InputException(what + ", so this Earshot or the protocol makes other runs; merge with the Earshot "
+                + study().earshot() + ", classes and files that the shards had");
     }
 
     /** Hands over the records of a shard, in their order. */

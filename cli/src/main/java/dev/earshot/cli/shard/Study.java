@@ -25,6 +25,9 @@ public record Study(Map<String, List<String>> facts) {
     /** What stands before the name of code or of a file whose hash follows. */
     static final String CONTENT = "content of ";
 
+    /** The name of the hash of Earshot's own code. */
+    static final String CODE = CONTENT + "Earshot";
+
     private static final String COMMAND = "command";
     private static final String PROTOCOL = "protocol";
 
@@ -67,7 +70,7 @@ public record Study(Map<String, List<String>> facts) {
                 values(option).ifPresent(values -> facts.put(option.longestName(), values));
             }
         }
-        return new Study(facts).withContent("Earshot", code);
+        return new Study(facts).with(CODE, List.of(code));
     }
 
     private static Optional<List<String>> values(OptionSpec option) {
@@ -108,6 +111,21 @@ public record Study(Map<String, List<String>> facts) {
         return found;
     }
 
+    /** The version of the Earshot that makes its runs. */
+    public String earshot() {
+        return text(VERSION);
+    }
+
+    /** The hash of that Earshot's code. */
+    public String code() {
+        return text(CODE);
+    }
+
+    /** The hash of other code, or of a file. */
+    public String content(String name) {
+        return text(CONTENT + name);
+    }
+
     String command() {
         return text(COMMAND);
     }
@@ -138,9 +156,15 @@ public record Study(Map<String, List<String>> facts) {
 
     /** The name of the first fact in which the other differs. */
     Optional<String> difference(Study other) {
+        return differences(other).stream().findFirst();
+    }
+
+    /** The names of all facts in which the other differs. */
+    List<String> differences(Study other) {
         return Stream.concat(facts.keySet().stream(), other.facts.keySet().stream())
+                .distinct()
                 .filter(name -> !Objects.equals(facts.get(name), other.facts.get(name)))
-                .findFirst();
+                .toList();
     }
 
     /** A fact, for a message, as in {@code --seed 7}. */

@@ -162,10 +162,6 @@ final class ReportPage {
         return number(Math.floor(1000 * setting.sum(Metric.DECIDED) / Math.max(1, setting.instances())) / 10) + " %";
     }
 
-    private static double median(SettingSummary setting) {
-        return Fastest.latency(setting).estimate();
-    }
-
     private void plots() {
         out.append("<h2>Plots</h2>\n<div class=\"plots\">\n");
         plots.forEach((file, svg) -> out.append("<figure id=\"plot-")
@@ -276,15 +272,11 @@ final class ReportPage {
     }
 
     private void timeline() {
-        List<SettingSummary> decided = summary.settings().stream()
-                .filter(setting -> !setting.setting().parameters().real() && Double.isFinite(median(setting)))
-                .sorted((a, b) -> Double.compare(median(a), median(b)))
-                .toList();
-        if (decided.isEmpty()) {
+        Run run = summary.drawn().orElse(null);
+        if (run == null) {
             return;
         }
-        SettingSummary setting = decided.get(decided.size() / 2);
-        Run run = setting.typical();
+        SettingSummary setting = summary.settings().get(run.setting());
         out.append("<h2>One run to look at</h2>\n");
         String label = Plots.label(setting, experiment.varied());
         paragraph(

@@ -7,6 +7,7 @@ import dev.earshot.runtime.experiment.run.Rows;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.statistics.Interval;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,21 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                 .flatMap(setting -> setting.runs().stream())
                 .filter(run -> run.measured().get(Metric.BROKEN) > 0)
                 .findFirst();
+    }
+
+    /** The simulated run that the report draws: the median one of the median setting. */
+    public Optional<Run> drawn() {
+        List<SettingSummary> decided = settings.stream()
+                .filter(setting -> !setting.setting().parameters().real() && Double.isFinite(median(setting)))
+                .sorted(Comparator.comparingDouble(Summary::median))
+                .toList();
+        return decided.isEmpty()
+                ? Optional.empty()
+                : Optional.of(decided.get(decided.size() / 2).typical());
+    }
+
+    private static double median(SettingSummary setting) {
+        return Fastest.latency(setting).estimate();
     }
 
     /** The planned number of instances, over all runs. */

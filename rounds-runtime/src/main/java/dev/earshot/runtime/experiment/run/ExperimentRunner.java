@@ -20,6 +20,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 
 /**
  * Runs an experiment into a folder, resuming where an earlier attempt was stopped. Neither the results nor the set of
@@ -124,36 +125,50 @@ public final class ExperimentRunner {
         }
         int step = Math.max(1, kept.size() / CHECKED);
         for (int i = 0; i < kept.size(); i += step) {
-            checked(kept.get(i));
+            if (!repeats(kept.get(i))) {
+                throw changed(kept.get(i));
+            }
         }
     }
 
     /** A sample says too little of the runs of another Earshot, which may differ only where a rare fault occurs. */
     private void checkAll(int threads, Progress progress) throws InterruptedException {
+        List<Run> kept = experiment.settings().stream()
+                .flatMap(setting -> results.of(setting.index(), Integer.MAX_VALUE).stream())
+                .toList();
+        Optional<Run> changed = firstChanged(kept, threads, progress);
+        if (changed.isPresent()) {
+            throw changed(changed.get());
+        }
+    }
+
+    /** Makes simulated runs again; the first one that has other figures then. */
+    Optional<Run> firstChanged(List<Run> runs, int threads, Progress progress) throws InterruptedException {
         ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("earshot-experiment"));
         try {
-            CompletionService<Run> service = new ExecutorCompletionService<>(pool);
-            for (Setting setting : experiment.settings()) {
-                results.of(setting.index(), Integer.MAX_VALUE).forEach(run -> service.submit(() -> checked(run)));
+            List<Future<Boolean>> same =
+                    runs.stream().map(run -> pool.submit(() -> repeats(run))).toList();
+            for (int i = 0; i < runs.size(); i++) {
+                if (!result(same.get(i))) {
+                    return Optional.of(runs.get(i));
+                }
+                progress.at(i + 1, runs.size(), 0);
             }
-            for (int done = 1; done <= results.count(); done++) {
-                result(service);
-                progress.at(done, results.count(), 0);
-            }
+            return Optional.empty();
         } finally {
             pool.shutdownNow();
         }
     }
 
-    private Run checked(Run run) throws InterruptedException {
-        Setting setting = experiment.settings().get(run.setting());
-        Run again = run(setting, run.repetition());
-        if (!Rows.row(again, experiment).equals(Rows.row(run, experiment))) {
-            throw new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
-                    + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
-                    + " changed since; choose another folder, or remove that one"));
-        }
-        return again;
+    private boolean repeats(Run run) throws InterruptedException {
+        Run again = run(experiment.settings().get(run.setting()), run.repetition());
+        return Rows.row(again, experiment).equals(Rows.row(run, experiment));
+    }
+
+    private static BadExperimentException changed(Run run) {
+        return new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
+                + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
+                + " changed since; choose another folder, or remove that one"));
     }
 
     /** Whether the store has every run that the experiment needs; none is made. */
@@ -208,7 +223,7 @@ public final class ExperimentRunner {
                 pending += submitted(more(setting), service);
             }
             while (pending > 0) {
-                pending += submitted(kept(result(service)), service) - 1;
+                pending += submitted(kept(result(service.take())), service) - 1;
                 progress.at(results.count(), total, earlier);
             }
         } finally {
@@ -228,9 +243,9 @@ public final class ExperimentRunner {
         return ++done[setting.index()] == wanted[setting.index()] ? more(setting) : List.of();
     }
 
-    private static Run result(CompletionService<Run> service) throws InterruptedException {
+    private static <T> T result(Future<T> task) throws InterruptedException {
         try {
-            return service.take().get();
+            return task.get();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof RuntimeException thrown) {
                 throw thrown;

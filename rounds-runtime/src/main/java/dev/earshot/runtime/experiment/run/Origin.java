@@ -27,11 +27,11 @@ public final class Origin {
      * A text that two experiments share if runs of one are runs of the other; how many runs there are does not matter.
      */
     static String of(Experiment experiment) {
-        return of(experiment, machine());
+        return of(experiment, machine(), earshot(), experiment.origins());
     }
 
-    /** The same, where real-time runs were measured on another {@linkplain #machine machine}. */
-    static String of(Experiment experiment, Map<String, String> machine) {
+    /** The same, for runs that were made on another {@linkplain #machine machine}, or by code with other hashes. */
+    static String of(Experiment experiment, Map<String, String> machine, String earshot, Map<String, String> origins) {
         StringBuilder text =
                 new StringBuilder("experiment: " + experiment.name() + "\nseed: " + experiment.seed() + "\n");
         experiment.namedAxes().forEach((key, values) -> line(text, key.word(), values));
@@ -41,8 +41,8 @@ public final class Origin {
             machine.forEach((name, value) -> line(text, name, value));
         }
         // Earshot first, as what users wrote uses it, and would be said to have changed
-        line(text, CONTENT_OF + "Earshot", earshot());
-        experiment.origins().forEach((name, hash) -> line(text, CONTENT_OF + name, hash));
+        line(text, CONTENT_OF + "Earshot", earshot);
+        origins.forEach((name, hash) -> line(text, CONTENT_OF + name, hash));
         return text.toString();
     }
 

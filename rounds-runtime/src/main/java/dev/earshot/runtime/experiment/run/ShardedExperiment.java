@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -64,27 +65,44 @@ public final class ShardedExperiment {
     }
 
     /**
-     * Writes the runs of all shards to a folder, as {@link ExperimentRunner#run} would have. No run is made.
+     * Sorts the runs of all shards. No run is made.
      *
-     * @param machine on which real-time runs were measured, as {@link Origin#machine} describes it
      * @return the runs, grouped by setting, in the order of repetitions
-     * @throws BadExperimentException if a run is missing, or the folder has other runs
+     * @throws BadExperimentException if a run is missing
      */
-    public List<Run> merge(List<Run> ofShards, Path folder, Map<String, String> machine) {
+    public List<Run> merge(List<Run> ofShards) {
         ExperimentRunner whole = runner(ofShards, run -> {}, ExperimentRunner.Share.ALL);
         if (!whole.isComplete()) {
             throw new BadExperimentException(
                     List.of("the shards lack runs of the experiment; remove them, and run them again"));
         }
-        List<Run> runs = whole.runs();
-        try (ResultFolder results = new ResultFolder(experiment, folder, Origin.of(experiment, machine))) {
+        return whole.runs();
+    }
+
+    /** Makes simulated runs again; the first one that has other figures then. */
+    public Optional<Run> firstChanged(List<Run> runs, int threads, ExperimentRunner.Progress progress)
+            throws InterruptedException {
+        return runner(List.of(), run -> {}, ExperimentRunner.Share.ALL).firstChanged(runs, threads, progress);
+    }
+
+    /**
+     * Writes merged runs to a folder, as {@link ExperimentRunner#run} would have where they were made.
+     *
+     * @param machine on which real-time runs were measured, as {@link Origin#machine} describes it
+     * @param earshot the {@link #code} that made them
+     * @param origins the {@link Experiment#origins} that they had
+     * @throws BadExperimentException if the folder has other runs
+     */
+    public void write(
+            List<Run> runs, Path folder, Map<String, String> machine, String earshot, Map<String, String> origins) {
+        String origin = Origin.of(experiment, machine, earshot, origins);
+        try (ResultFolder results = new ResultFolder(experiment, folder, origin)) {
             requireSame(runs, results, folder);
             runs.stream()
                     .filter(run -> !results.has(run.setting(), run.repetition()))
                     .forEach(results::add);
             results.seal();
         }
-        return runs;
     }
 
     private void requireSame(List<Run> runs, RunStore results, Path folder) {
