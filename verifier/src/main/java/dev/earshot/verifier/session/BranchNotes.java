@@ -24,7 +24,8 @@ public final class BranchNotes {
     /** Queues the tasks. */
     public BranchNotes(Session session, Settings settings, Results results, Scheduler scheduler) {
         this.rounds = session.system().rounds();
-        this.branches = session.branches(settings.nMax());
+        this.branches = new Branches(
+                scheduler.prover(Branches.limited(settings)), session.system(), session.groups(), settings.nMax());
         for (RoundRelation round : rounds) {
             found.add(scheduler.later(
                     "branches of " + round.name(),

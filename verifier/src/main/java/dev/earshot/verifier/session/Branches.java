@@ -4,9 +4,11 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.Branch;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.TransitionSystem;
@@ -23,6 +25,15 @@ public final class Branches {
     /** The wording for a branch whose reachability is unknown. */
     public static final String OPEN = "it is not known whether the code goes where ";
 
+    /**
+     * The most units for one check, and for the searches for one branch before no larger group is entered. That is about
+     * the effort of one obligation; a branch that small groups take needs a tenth of it.
+     */
+    private static final long BUDGET = 500_000;
+
+    /** A longer condition of an open branch is cut. */
+    private static final int SHOWN = 160;
+
     private final Prover prover;
     private final Premises premises;
     private final SmallestGroups groups;
@@ -37,6 +48,22 @@ public final class Branches {
         this.premises = new Premises(system);
         this.groups = groups;
         this.largest = Math.max(largest, Math.min(groups.least(), 10));
+    }
+
+    /** The settings with budgets that are in proportion to a note. */
+    static Settings limited(Settings settings) {
+        return new Settings(
+                settings.attempts().stream()
+                        .map(each -> new Settings.Attempt(each.tier(), limited(each.effort()), each.seed()))
+                        .toList(),
+                limited(settings.finite()),
+                settings.nMin(),
+                settings.nCheck(),
+                settings.nMax());
+    }
+
+    private static Effort limited(Effort effort) {
+        return new Effort(Math.min(BUDGET, effort.perCheck()), Math.min(BUDGET, effort.perSequent()));
     }
 
     /** One line for each branch of the round that is never taken, or of which that is not known. */
@@ -74,12 +101,16 @@ public final class Branches {
             Branch branch = round.branches().get(each.branch());
             String what = each.isProved()
                     ? "the code never goes where " + branch.taken() + "; that is impossible for every n"
-                    : OPEN + branch.taken() + "; no state "
+                    : OPEN + abridged(branch.taken().toString()) + "; no state "
                             + (each.none() < groups.least() ? "" : "of up to " + each.none() + " processes ")
                             + "was found in which it does";
             lines.add(branch.where() + " in round " + round.name() + ": " + what);
         }
         return lines;
+    }
+
+    private static String abridged(String condition) {
+        return condition.length() <= SHOWN ? condition : condition.substring(0, SHOWN) + "…";
     }
 
     private Optional<Obstacle> obstacle(RoundRelation round, int index) {
@@ -89,8 +120,10 @@ public final class Branches {
         List<Labelled> there = new ArrayList<>(state);
         there.add(new Labelled(name, branch.somewhere()));
         int none = groups.least() - 1;
-        for (int n = groups.least(); n <= largest; n++) {
+        long effort = 0;
+        for (int n = groups.least(); n <= largest && effort < BUDGET; n++) {
             SearchResult search = prover.satisfiable(name, there, n);
+            effort += search.effort();
             if (search instanceof SearchResult.Found) {
                 return Optional.empty();
             }
@@ -99,6 +132,8 @@ public final class Branches {
             }
         }
         Sequent never = new Sequent(name, there, new Labelled("never", Literal.FALSE));
-        return Optional.of(new Obstacle(index, prover.proveForAll(never) instanceof Outcome.Proved, none));
+        // where the groups were too hard to search, little says that the branch is dead, and proofs are costly too
+        Outcome proof = effort < BUDGET || none == largest ? prover.proveForAll(never) : prover.glance(never);
+        return Optional.of(new Obstacle(index, proof instanceof Outcome.Proved, none));
     }
 }
