@@ -89,7 +89,7 @@ public final class Prover {
     public enum Patience {
         /** Until all attempts have failed, and no larger group is left to search. */
         WHOLE(Stage.LAST, true),
-        /** Without the hardest attempt, and without larger groups; for where a proof would not say much. */
+        /** Without the hardest attempt, and with only a brief look at larger groups; for a proof that says little. */
         LITTLE(Stage.LONG, false),
         /** A glance at each attempt, and larger groups as usual; for a claim that is left open elsewhere. */
         GLANCE(Stage.SHORT, true);
@@ -185,7 +185,7 @@ public final class Prover {
                 beforeLong.run();
             }
             // further proofs that fail cost far more than a look at larger groups
-            if (isHarder && patience.searchesFurther && isRefutedFurther(small, stage == Stage.LONG ? BRIEF : LOOK)) {
+            if (isHarder && isRefutedFurther(small, stage == Stage.LONG ? BRIEF : LOOK)) {
                 return small.refuted().get();
             }
             boolean isOfAll = strategy.premises() == Premises.ALL;
