@@ -231,8 +231,7 @@ final class MissingProofs {
                     + open.round().name() + " that it speaks of";
         }
         if (open.isAcrossRound()) {
-            return "state one step of your argument for this state as a lemma, which this proof then uses:"
-                    + " spec.lemma(\"…\", (before, after) -> …).in(" + open.literal(open.round()) + ")";
+            return new MissingSteps(open, trials).lemma();
         }
         if (lacksWitness) {
             return "say which process the claim's existential stands for: " + open.proof() + ".witness((g, q) -> …)";
@@ -242,6 +241,6 @@ final class MissingProofs {
         }
         return open.isInitial()
                 ? "state what this operation needs of the inputs with spec.given"
-                : "state one step of your argument for this state as an invariant, which this proof then uses";
+                : new MissingSteps(open, trials).invariant();
     }
 }

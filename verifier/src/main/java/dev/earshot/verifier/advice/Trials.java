@@ -38,7 +38,7 @@ final class Trials {
                 .map(each -> new Settings.Attempt(each.tier(), limited(each.effort()), each.seed()))
                 .toList();
         this.prover = new Prover(new Settings(
-                attempts, limited(settings.finite()), settings.nMin(), settings.nCheck(), settings.nCheck()));
+                attempts, limited(settings.finite()), settings.nMin(), settings.nCheck(), settings.nMax()));
         this.sizes = allowed.stream()
                 .filter(n -> n <= LARGEST || (n.equals(allowed.get(0)) && n <= SEARCHED))
                 .toList();
@@ -61,6 +61,13 @@ final class Trials {
         }
         Outcome outcome =
                 prover.prove(prover.searched(List.of(sequent), sizes.get(0)).get(0), Prover.Patience.LITTLE);
+        left -= outcome.effort();
+        return outcome instanceof Outcome.Proved;
+    }
+
+    /** Whether the first strategies prove it. They are cheap, and are tried whatever the budget. */
+    boolean glance(Sequent sequent) {
+        Outcome outcome = prover.glance(sequent);
         left -= outcome.effort();
         return outcome instanceof Outcome.Proved;
     }
