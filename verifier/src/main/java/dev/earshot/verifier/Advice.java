@@ -9,30 +9,41 @@ import dev.earshot.verifier.advice.Finding;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gives each open claim of a report a diagnosis and a next step. */
+/** Gives each open claim of a report a diagnosis and a next step. For one thread. */
 final class Advice {
-    private Advice() {}
+    private final Set<String> refuted;
+    private final Set<String> failed;
+    private final Supplier<Suggestions.Found> inference;
+    private final Supplier<Asking> asking;
+
+    /** By name, the claims that were advised on before the long searches for runs. */
+    private final Map<String, ClaimReport> early = new HashMap<>();
 
     /**
-     * The claims with a diagnosis and a next step for each that is unknown or not inductive.
+     * Nothing is tried until it is asked for.
      *
      * @param outcomes what the prover last answered, for the obligations that are not proved
      */
-    static <P extends RoundProcess<?, ?>> List<ClaimReport> advised(
+    <P extends RoundProcess<?, ?>> Advice(
             List<ClaimReport> claims,
             Protocol<P> protocol,
             Session session,
@@ -40,23 +51,67 @@ final class Advice {
             Options options,
             List<Obligation> obligations,
             Map<Obligation, Outcome> outcomes) {
-        if (claims.stream().noneMatch(claim -> isOpen(claim.verdict()))) {
-            return claims;
-        }
+        this.refuted = refuted(claims);
+        this.failed = claims.stream()
+                .flatMap(claim -> claim.obligations().stream())
+                .filter(each -> !each.verdict().isGood())
+                .map(ObligationReport::name)
+                .collect(Collectors.toSet());
         // a refutation is the answer, and inference cannot succeed beside it
-        boolean mayInfer =
-                !options.quick() && claims.stream().noneMatch(claim -> claim.verdict() instanceof Verdict.Refuted);
-        Set<String> invalid = mayInfer ? invalid(claims, outcomes) : Set.of();
-        Adviser adviser = new Adviser(
-                protocol,
-                session,
-                options.proving(),
-                invalid,
-                () -> Suggestions.statements(
+        Set<String> invalid = !options.quick() && refuted.isEmpty() ? invalid(claims, outcomes) : Set.of();
+        this.inference = once(() -> invalid.isEmpty()
+                ? Suggestions.Found.NONE
+                : Suggestions.of(
                         protocol, Instances.of(protocol)::among, session, prover, invalid, Suggestions.EFFORT));
-        Asking asking = new Asking(adviser, session.system(), obligations, outcomes, failing(claims), options);
+        this.asking = once(() -> new Asking(
+                new Adviser(protocol, session, options.proving(), invalid, inference),
+                session.system(),
+                obligations,
+                outcomes,
+                failing(claims),
+                options));
+    }
+
+    private static <T> Supplier<T> once(Supplier<T> work) {
+        Memo<Boolean, T> memo = new Memo<>(any -> work.get());
+        return () -> memo.of(true);
+    }
+
+    private static Set<String> refuted(List<ClaimReport> claims) {
         return claims.stream()
-                .map(claim -> isOpen(claim.verdict()) ? asking.advised(claim) : claim)
+                .filter(claim -> claim.verdict() instanceof Verdict.Refuted)
+                .map(ClaimReport::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** Advises on the claims that have an open obligation, and tells each as soon as it has its advice. */
+    void giveEarly(List<ClaimReport> claims, Consumer<ClaimReport> told) {
+        for (ClaimReport claim : claims) {
+            if (isOpen(claim.verdict()) && !claim.obligations().isEmpty()) {
+                told.accept(
+                        early.computeIfAbsent(claim.name(), any -> asking.get().advised(claim)));
+            }
+        }
+    }
+
+    /** Whether all obligations are proved with invariants that inference finds, so that no run breaks a claim. */
+    boolean lacksOnlyInvariants() {
+        return !failed.isEmpty() && inference.get().closed().containsAll(failed);
+    }
+
+    /** Whether no further claim was refuted since this advice was begun. */
+    boolean fits(List<ClaimReport> claims) {
+        return refuted.equals(refuted(claims));
+    }
+
+    /** The claims with a diagnosis and a next step for each that is unknown or not inductive. */
+    List<ClaimReport> advised(List<ClaimReport> claims) {
+        return claims.stream()
+                .map(claim -> !isOpen(claim.verdict())
+                        ? claim
+                        : early.containsKey(claim.name())
+                                ? early.get(claim.name())
+                                : asking.get().advised(claim))
                 .toList();
     }
 

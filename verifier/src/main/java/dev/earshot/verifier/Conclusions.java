@@ -9,6 +9,7 @@ import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Scopes;
@@ -16,12 +17,15 @@ import dev.earshot.verifier.scope.VerdictScope;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -42,6 +46,8 @@ final class Conclusions {
         REACHABLE,
         TERMINATION
     }
+
+    private static final Pattern LETTER = Pattern.compile("[a-z-]+\\((f|alpha)\\)");
 
     private final TransitionSystem system;
     private final Scopes scopes;
@@ -150,6 +156,29 @@ final class Conclusions {
                         + constraint.at().get(0).formula() + " (" + constraint.where() + "); of other "
                         + (isOfStart(constraint) ? "inputs" : "n and parameters") + " nothing is said")
                 .toList();
+    }
+
+    /**
+     * The formulas of the assumptions whose names, such as {@code all-but(f)}, have a letter for a number that the
+     * specification calls otherwise. The names themselves are fixed: programs and stored files have them.
+     */
+    static List<String> renamed(TransitionSystem system) {
+        List<String> notes = new ArrayList<>();
+        for (StatedClaim assumption : system.assumptions()) {
+            Matcher letter = LETTER.matcher(assumption.name());
+            if (letter.matches() && !assumption.at().isEmpty()) {
+                Term formula = assumption.at().get(0).formula();
+                List<String> parameters = system.parameters().stream()
+                        .filter(Rewriting.functions(formula)::contains)
+                        .map(Vocabulary::fieldOf)
+                        .toList();
+                if (!parameters.isEmpty() && !parameters.contains(letter.group(1))) {
+                    notes.add("the " + letter.group(1) + " of " + assumption.name() + " is given in terms of "
+                            + String.join(", ", parameters) + ": " + formula);
+                }
+            }
+        }
+        return notes;
     }
 
     private static boolean isOfStart(StatedClaim constraint) {

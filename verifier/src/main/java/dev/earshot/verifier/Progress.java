@@ -38,6 +38,13 @@ public interface Progress {
      */
     default void refuted(String claim, Trace run) {}
 
+    /**
+     * An open claim has its diagnosis and next step. The long searches for runs follow, and may still refute it.
+     *
+     * @param claim with a provisional verdict
+     */
+    default void advised(Report.ClaimReport claim) {}
+
     /** Tells nobody. */
     static Progress none() {
         return (done, total, task) -> {};

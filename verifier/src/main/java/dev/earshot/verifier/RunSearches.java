@@ -258,8 +258,12 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
      *
      * @param failed the obligations that have a counterexample, or whose proof failed
      * @param remainder given the claims that fail, finds those that are proved all the same
+     * @param areTrue asked before the costly stages if no claim is refuted: whether it is proved that none can be
      */
-    void afterProofs(Map<Obligation, ObligationReport> failed, Function<Set<String>, Set<String>> remainder) {
+    void afterProofs(
+            Map<Obligation, ObligationReport> failed,
+            Function<Set<String>, Set<String>> remainder,
+            BooleanSupplier areTrue) {
         Set<String> failing = claims(failed.keySet(), Obligation::isFoundation);
         if (!failing.isEmpty() && !lackOnlyProofs(failing, failed)) {
             doubtAll(failing, remainder);
@@ -268,6 +272,10 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
         boolean isInDoubt = failed.keySet().stream().anyMatch(each -> each.isFoundation() || each.restsOnInvariants());
         if (isInDoubt) {
             sampleOpen(SampledRuns.Stage.BRIEF, () -> false);
+        }
+        if (isInDoubt && broken.isEmpty() && areTrue.getAsBoolean()) {
+            notes.add("with the invariants that inference found all obligations are proved, so no run breaks a claim");
+            return;
         }
         List<StatedClaim> open = open(claim -> Floor.of(claim, failed).isPresent());
         open.stream()
@@ -297,16 +305,32 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** A run against an invariant may only show that it is too strong. One against a property shows a wrong algorithm. */
+    /**
+     * A run against an invariant may only show that it is too strong. One against a property shows a wrong algorithm, and
+     * a property may be stated as an invariant. A run against another invariant does not end the search.
+     */
     private void sampleBehindInvariants() {
         Set<String> helpers =
                 names(system.claims().stream().filter(RunSearches::isHelper).toList());
-        if (!broken.isEmpty() && helpers.containsAll(broken.keySet()) && affordsSampling()) {
-            Set<String> properties = names(open(claim -> !helpers.contains(claim.name())));
-            SampledRuns.search(protocol, properties, SampledRuns.Stage.THOROUGH, suspect, cancelled)
-                    .runs()
-                    .forEach(this::refuteByAnyRun);
+        if (broken.isEmpty() || !helpers.containsAll(broken.keySet()) || !affordsSampling()) {
+            return;
         }
+        Set<String> claims = names(open(this::mayBeGoal));
+        SampledRuns.Result result = SampledRuns.behind(protocol, claims, helpers, suspect, cancelled);
+        result.runs().forEach(this::refuteByAnyRun);
+        List<String> standing = open(claim -> !isHelper(claim)).stream()
+                .map(claim -> '"' + claim.name() + '"')
+                .toList();
+        if (!standing.isEmpty() && helpers.containsAll(broken.keySet())) {
+            notes.add("against " + String.join(", ", standing) + " " + result.searched()
+                    + "; what is refuted may only be too strong, so weaken it if its run is harmless");
+        }
+    }
+
+    /** A lemma, or an invariant of some rounds only, is a step of a proof. */
+    private boolean mayBeGoal(StatedClaim claim) {
+        return !isHelper(claim)
+                || (claim.isInvariant() && claim.at().size() == system.rounds().size());
     }
 
     /** Sampling stops soon after its first run. The solver looks for runs like it against the other properties. */

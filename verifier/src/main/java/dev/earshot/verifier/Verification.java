@@ -49,7 +49,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * <pre>
  * small groups → proofs ─┬─ all proved ───────────────────────────────────→ branches, runs, exploration ─→ verdicts
- * first exploration ─────┴─ else: runs against claims → proofs that are left → runs against claims ──────↗
+ * first exploration ─────┴─ else: runs against claims → proofs that are left → advice → more runs ───────↗
  * </pre>
  *
  * <p>The proofs start on the guess that no run breaks a claim. If one does, they are cancelled and their results are
@@ -78,6 +78,8 @@ final class Verification<P extends RoundProcess<?, ?>> {
 
     /** The refuted claims and decided obligations that were reported; a task may run again after a cancellation. */
     private final Set<Object> reported = ConcurrentHashMap.newKeySet();
+
+    private Optional<Advice> earlyAdvice = Optional.empty();
 
     /** The verdicts, the runs that they met, and what a reader should know besides. */
     record Verdicts(
@@ -165,8 +167,33 @@ final class Verification<P extends RoundProcess<?, ?>> {
             return proofs.decide(runs.broken().keySet());
         });
         tellAll(decided);
-        runs.afterProofs(failed(decided), proofs::remainder);
+        runs.afterProofs(failed(decided), proofs::remainder, () -> adviseEarly(decided));
         return new Side(decided, runs.broken().isEmpty() && isProved(decided, each -> true)).verdicts(runs);
+    }
+
+    /** Advises while no run breaks a claim, and returns whether that has shown that none can. */
+    private boolean adviseEarly(Map<Obligation, Decision> decided) {
+        if (options.quick() || scheduler.isCancelled()) {
+            return false;
+        }
+        List<ClaimReport> claims =
+                new Conclusions(system, protocol, decided, Map.of(), Set.of(), false, culprits).claims();
+        Advice begun = advice(claims, decided);
+        earlyAdvice = Optional.of(begun);
+        begun.giveEarly(claims, claim -> {
+            if (!scheduler.isCancelled()) {
+                progress.advised(claim);
+            }
+        });
+        return begun.lacksOnlyInvariants();
+    }
+
+    private Advice advice(List<ClaimReport> claims, Map<Obligation, Decision> decided) {
+        Map<Obligation, Outcome> outcomes = new LinkedHashMap<>();
+        decided.forEach((obligation, decision) -> decision.outcome()
+                .filter(any -> !decision.isProved())
+                .ifPresent(outcome -> outcomes.put(obligation, outcome)));
+        return new Advice(claims, protocol, session, prover, options, obligations, outcomes);
     }
 
     /** The first proofs and the first runs, side by side. */
@@ -415,25 +442,21 @@ final class Verification<P extends RoundProcess<?, ?>> {
             }
             List<ClaimReport> advised = scheduler.isCancelled()
                     ? claims
-                    : Advice.advised(claims, protocol, session, prover, options, obligations, outcomes());
+                    : earlyAdvice
+                            .filter(it -> it.fits(claims))
+                            .orElseGet(() -> advice(claims, decided))
+                            .advised(claims);
             List<Report.Explored> explored = meeting.of(claims);
             List<String> notes = new ArrayList<>();
             if (!obligations.isEmpty()) {
                 notes.addAll(Conclusions.constraints(system));
+                notes.addAll(Conclusions.renamed(system));
                 notes.addAll(weaknesses());
             }
             branches.ifPresent(it -> notes.addAll(it.await()));
             notes.addAll(runs.notes());
             Meeting.note(explored).ifPresent(notes::add);
             return new Verdicts(decided, advised, explored, notes);
-        }
-
-        private Map<Obligation, Outcome> outcomes() {
-            Map<Obligation, Outcome> outcomes = new LinkedHashMap<>();
-            decided.forEach((obligation, decision) -> decision.outcome()
-                    .filter(any -> !decision.isProved())
-                    .ifPresent(outcome -> outcomes.put(obligation, outcome)));
-            return outcomes;
         }
 
         /** Assumptions and conditions that are known to be possible in larger groups only. */

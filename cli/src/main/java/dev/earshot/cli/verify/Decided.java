@@ -5,8 +5,12 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.AnswerFormat;
+import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,11 +19,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The obligations that a verification has decided so far. If there is a folder, each is written to a file at once, so
- * that it survives however the process ends. They also go to stderr if the process is told to end. Callable from any
- * thread.
+ * that it survives however the process ends. They also go to stderr if the process is told to end, with the first
+ * refuting run or the advice so far. Callable from any thread.
  */
 public final class Decided implements AutoCloseable {
     /** The name of the file. */
@@ -29,6 +35,8 @@ public final class Decided implements AutoCloseable {
     private final Path folder;
     private final BufferedWriter file;
     private final List<String> lines = new ArrayList<>();
+    private final List<ClaimReport> advised = new ArrayList<>();
+    private Optional<Map.Entry<String, Trace>> refutation = Optional.empty();
     private String protocol = "";
     private IOException failure;
     private boolean isInterrupted;
@@ -53,6 +61,18 @@ public final class Decided implements AutoCloseable {
     synchronized void begin(Protocol<?> next) {
         protocol = next.name();
         lines.clear();
+        advised.clear();
+        refutation = Optional.empty();
+    }
+
+    /** Keeps the run that breaks a claim. */
+    synchronized void refuted(String claim, Trace run) {
+        refutation = Optional.of(Map.entry(claim, run));
+    }
+
+    /** Keeps the advice on an open claim. */
+    synchronized void advised(ClaimReport claim) {
+        advised.add(claim);
     }
 
     /** Keeps the verdict on an obligation; that of its claim comes later, and may be another one. */
@@ -88,6 +108,29 @@ public final class Decided implements AutoCloseable {
                 .print("interrupted; of " + protocol + " " + Words.count(lines.size(), "obligation")
                         + " had been decided, and no claim\n" + String.join("", lines));
         console.err().flush();
+        console.err()
+                .print(refutation
+                        .map(it -> "REFUTED  " + protocol + "." + it.getKey() + "\n" + RunTable.of(it.getValue()))
+                        .orElseGet(() -> advised.stream().map(this::advice).collect(Collectors.joining())));
+        console.err().flush();
+    }
+
+    private String advice(ClaimReport claim) {
+        Verdict verdict = claim.verdict();
+        StringBuilder text = new StringBuilder(
+                "so far " + verdict.strength() + "   " + protocol + "." + claim.name() + "   " + claim.where() + "\n");
+        String next = "";
+        if (verdict instanceof Verdict.NotInductive step) {
+            text.append(RunTable.of(step.step()));
+            next = step.hint();
+        } else if (verdict instanceof Verdict.Unknown unknown) {
+            text.append(("why: " + unknown.why()).indent(2));
+            next = unknown.hint();
+        }
+        claim.diagnosis().ifPresent(it -> it.lines().forEach(line -> text.append(line.indent(2))));
+        text.append(next.isEmpty() ? "" : ("next: " + next).indent(2));
+        claim.diagnosis().ifPresent(it -> it.paste().forEach(code -> text.append(code.indent(4))));
+        return text.toString();
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import java.util.Comparator;
@@ -87,8 +88,14 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         if (isRefuted.getAndSet(true)) {
             return;
         }
+        decided.refuted(claim, run);
         progress.say("REFUTED  " + protocol.name() + "." + claim + "   n=" + schedule.n() + ", "
                 + Words.count(schedule.rounds().size(), "round") + "; the run comes with the report");
+    }
+
+    @Override
+    public void advised(ClaimReport claim) {
+        decided.advised(claim);
     }
 
     @Override

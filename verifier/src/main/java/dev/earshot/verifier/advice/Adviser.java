@@ -6,6 +6,7 @@ import dev.earshot.verifier.advice.Finding.Step;
 import dev.earshot.verifier.diagnosis.Diagnosis.Cause;
 import dev.earshot.verifier.diagnosis.Example;
 import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
@@ -36,14 +37,14 @@ public final class Adviser {
      * An adviser with a fresh budget.
      *
      * @param invalid the names of the obligations for which inference may be asked
-     * @param inference gives the statements of invariants with which all of these are proved; asked at most once
+     * @param inference gives invariants with which some of these are proved
      */
     public Adviser(
             Protocol<?> protocol,
             Session session,
             Settings settings,
             Set<String> invalid,
-            Supplier<List<String>> inference) {
+            Supplier<Suggestions.Found> inference) {
         this.session = session;
         this.system = session.system();
         this.trials = new Trials(settings, session.groups().allowed(), session::isCancelled);

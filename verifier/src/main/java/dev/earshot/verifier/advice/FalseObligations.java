@@ -13,6 +13,7 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.routine.Overflows;
@@ -34,14 +35,14 @@ final class FalseObligations {
     private final Protocol<?> protocol;
     private final Trials trials;
     private final Set<String> invalid;
-    private final Supplier<List<String>> inference;
+    private final Supplier<Suggestions.Found> inference;
 
     private @Nullable List<String> inferred;
     /** The claim whose advice shows what was inferred. */
     private String pastedAt = "";
 
-    /** @param inference gives the statements of invariants with which the invalid obligations are proved, or none */
-    FalseObligations(Protocol<?> protocol, Trials trials, Set<String> invalid, Supplier<List<String>> inference) {
+    /** @param inference gives invariants with which some of the invalid obligations are proved, or none */
+    FalseObligations(Protocol<?> protocol, Trials trials, Set<String> invalid, Supplier<Suggestions.Found> inference) {
         this.invalid = invalid;
         this.protocol = protocol;
         this.trials = trials;
@@ -148,15 +149,13 @@ final class FalseObligations {
     }
 
     private Optional<Step> inferred(Open open) {
-        if (!invalid.contains(open.obligation().name())) {
+        String name = open.obligation().name();
+        if (!invalid.contains(name) || !inference.get().closed().contains(name)) {
             return Optional.empty();
         }
         if (inferred == null) {
-            inferred = inference.get();
+            inferred = inference.get().statements();
             pastedAt = open.obligation().claim();
-        }
-        if (inferred.isEmpty()) {
-            return Optional.empty();
         }
         String evidence = "an invariant is missing, and inference found it";
         String then = "with " + (inferred.size() == 1 ? "it" : "them") + " this obligation is proved";

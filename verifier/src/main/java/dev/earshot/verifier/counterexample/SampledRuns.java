@@ -95,6 +95,9 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private final SplittableRandom random;
     private final ParameterEdges<P> parameters;
     private final Set<String> claims = new HashSet<>();
+    /** The claims whose runs do not shorten the search. */
+    private final Set<String> minor = new HashSet<>();
+
     private final Map<String, Trace> found = new LinkedHashMap<>();
     private final Map<Group, Optional<GuidedRuns<P>>> groups = new HashMap<>();
     /** By group size, the effort that it may still spend; a long run leaves a debt. */
@@ -130,14 +133,33 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
      */
     public static <P extends RoundProcess<?, ?>> Result search(
             Protocol<P> protocol, Set<String> claims, Stage stage, OptionalInt suspect, BooleanSupplier cancelled) {
-        SampledRuns<P> search = new SampledRuns<>(protocol, claims, stage, suspect, cancelled);
+        return new SampledRuns<>(protocol, claims, stage, suspect, cancelled).result(protocol);
+    }
+
+    /**
+     * A thorough search where an invariant is refuted already.
+     *
+     * @param helpers the claims that may fail with it; the search for the others goes on undiminished
+     */
+    public static <P extends RoundProcess<?, ?>> Result behind(
+            Protocol<P> protocol,
+            Set<String> claims,
+            Set<String> helpers,
+            OptionalInt suspect,
+            BooleanSupplier cancelled) {
+        SampledRuns<P> search = new SampledRuns<>(protocol, claims, Stage.THOROUGH, suspect, cancelled);
+        search.minor.addAll(helpers);
+        return search.result(protocol);
+    }
+
+    private Result result(Protocol<P> protocol) {
         if (!claims.isEmpty() && protocol.inputs().isKnown()) {
-            search.passes(search.sizes(protocol.isAltered()));
+            passes(sizes(protocol.isAltered()));
         }
         Map<String, Trace> runs = new LinkedHashMap<>();
-        search.found.forEach((claim, trace) ->
+        found.forEach((claim, trace) ->
                 runs.put(claim.equals(Violation.DEFINEDNESS) ? Obligations.DEFINEDNESS : claim, trace));
-        return new Result(Collections.unmodifiableMap(runs), search.searched());
+        return new Result(Collections.unmodifiableMap(runs), searched());
     }
 
     private String searched() {
@@ -194,7 +216,10 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     }
 
     private long broken() {
-        return found.values().stream().filter(it -> it.violation().isPresent()).count();
+        return found.entrySet().stream()
+                .filter(it -> !minor.contains(it.getKey())
+                        && it.getValue().violation().isPresent())
+                .count();
     }
 
     /** The claims without a run, and those whose run is of a larger group. */

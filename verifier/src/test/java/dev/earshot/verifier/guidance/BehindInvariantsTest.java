@@ -6,6 +6,7 @@ import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
@@ -49,17 +50,37 @@ class BehindInvariantsTest {
         }
     }
 
-    @Test
-    void a_property_is_refuted_in_a_larger_group_than_its_invariant() {
-        Report report = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
+    private static Report verified(Specification<Census> goal) {
+        return new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
                 .verify(Protocol.of(Census::new, spec -> {
                     spec.invariant("none counted", g -> g.forAll(p -> p.counted == 0));
-                    spec.property("few counted", g -> g.forAll(p -> p.counted < 15));
+                    goal.specify(spec);
                 }));
+    }
 
+    private static void assertBothAreRefuted(Report report) {
         assertThat(report.claims())
                 .filteredOn(claim -> claim.verdict() instanceof Verdict.Refuted)
                 .extracting(Report.ClaimReport::name)
                 .containsExactlyInAnyOrder("none counted", "few counted");
+        assertThat(report.notes()).noneMatch(note -> note.contains("too strong"));
+    }
+
+    @Test
+    void a_property_is_refuted_in_a_larger_group_than_its_invariant() {
+        assertBothAreRefuted(verified(spec -> spec.property("few counted", g -> g.forAll(p -> p.counted < 15))));
+    }
+
+    @Test
+    void so_is_one_that_is_stated_as_an_invariant() {
+        assertBothAreRefuted(verified(spec -> spec.invariant("few counted", g -> g.forAll(p -> p.counted < 15))));
+    }
+
+    @Test
+    void a_property_that_no_run_breaks_is_named_with_the_search() {
+        Report report = verified(spec -> spec.property("few counted", g -> g.forAll(p -> p.counted <= g.n())));
+
+        assertThat(report.notes())
+                .anyMatch(note -> note.matches("against \"few counted\" no run was found among .* too strong, .*"));
     }
 }

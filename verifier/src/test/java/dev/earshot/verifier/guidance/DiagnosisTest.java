@@ -10,6 +10,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.PerRound;
+import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
@@ -282,7 +283,75 @@ class DiagnosisTest {
         assertThat(diagnosis(claim).example().orElseThrow().source()).isEqualTo(Example.Source.OPEN_CASE);
         assertThat(next(claim))
                 .isEqualTo(
-                        "state one step of your argument for this state as an invariant, which this proof then uses");
+                        "\"positions\" reads no field, so no invariant helps; split it into its conjuncts, or state the"
+                                + " part after \"to show\" without a count or an existential");
+    }
+
+    @Test
+    void a_lemma_is_advised_about_the_field_whose_change_the_prover_cannot_follow() {
+        ClaimReport claim = claim(
+                adopt(spec -> spec.step(
+                        "positions",
+                        (g, after) -> g.forAll(p -> after.at(p).shown == p.shown
+                                || after.at(p).alone
+                                || g.count(q -> q.position() < p.position()) == p.position()))),
+                "positions");
+
+        assertThat(next(claim))
+                .isEqualTo(
+                        "Show is proved for \"positions\" where it leaves shown unchanged, so state as a lemma what a"
+                                + " process's new shown after Show implies about the state before it, such as how many processes"
+                                + " held that value: spec.lemma(\"…\", (before, after) -> …).in(Adopt.Show.class)");
+    }
+
+    @Test
+    void no_lemma_is_advised_for_a_round_that_changes_no_field_of_the_claim() {
+        ClaimReport claim = claim(
+                adopt(spec -> spec.step(
+                        "positions",
+                        (g, after) -> g.forAll(p ->
+                                after.at(p).ts == 1 || g.count(q -> q.position() < p.position()) == p.position()))),
+                "positions");
+
+        assertThat(next(claim)).startsWith("Take changes no field of \"positions\", so no lemma about it helps");
+    }
+
+    @Test
+    void a_step_that_only_larger_groups_break_is_not_blamed_on_the_prover_beside_a_failing_invariant() {
+        Report report = adopt(spec -> {
+            fewShown(spec);
+            spec.invariant("small or alone", g -> g.n() < 5 || g.forAll(p -> p.shown >= 0));
+        });
+
+        assertThat(claim(report, "small or alone").verdict()).isInstanceOf(Verdict.NotInductive.class);
+    }
+
+    @Test
+    void runs_are_searched_no_further_only_if_inference_closes_every_obligation() {
+        Report mendable = adopt(DiagnosisTest::fewShown);
+        Report broken = adopt(spec -> {
+            fewShown(spec);
+            spec.property("never four", g -> g.forAll(p -> p.counted != 4));
+        });
+
+        assertThat(mendable.notes()).anyMatch(note -> note.endsWith("so no run breaks a claim"));
+        assertThat(broken.notes()).noneMatch(note -> note.endsWith("so no run breaks a claim"));
+        assertThat(claim(broken, "never four").verdict()).isInstanceOf(Verdict.Refuted.class);
+    }
+
+    @Test
+    void the_letter_in_the_name_of_an_assumption_is_explained_if_the_parameter_has_another() {
+        Report report = ToyBudget.verifier().verify(Protocol.of(() -> new Backed(0), spec -> {
+            spec.constrain("n > f", p -> 0 <= p.f && p.f < p.n());
+            spec.assume(PerRound.allButAtMost(p -> p.f));
+            spec.assume(ValueFaults.atMostAltered(p -> p.f));
+        }));
+
+        assertThat(report.notes())
+                .filteredOn(note -> note.contains("is given in terms of"))
+                .singleElement()
+                .asString()
+                .startsWith("the alpha of at-most-altered(alpha) is given in terms of f: forall p.");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.SmallGroups;
 import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -22,15 +23,25 @@ public final class Suggestions {
     private Suggestions() {}
 
     /**
-     * Statements to paste into {@code specify}. With them no obligation has a counterexample in the three smallest
-     * groups, and their own obligations and the open ones were proved for all n. Otherwise, or if the budget does not
-     * suffice, there are none. Overflow is not looked at.
+     * Invariants whose own obligations were proved for all n.
+     *
+     * @param statements to paste into {@code specify}
+     * @param closed the names of the open obligations that were proved with them
+     */
+    public record Found(List<String> statements, Set<String> closed) {
+        /** No invariants. */
+        public static final Found NONE = new Found(List.of(), Set.of());
+    }
+
+    /**
+     * Invariants with which no obligation has a counterexample in the three smallest groups. There are none unless they
+     * give a proof of an open obligation within the budget. Overflow is not looked at.
      *
      * @param instances the protocol with the parameters that are allowed among so many processes
      * @param open the names of the obligations that have a counterexample to induction
      * @param effort the budget; the last question to the solver may exceed it
      */
-    public static <P extends RoundProcess<?, ?>> List<String> statements(
+    public static <P extends RoundProcess<?, ?>> Found of(
             Protocol<P> protocol,
             IntFunction<List<Protocol<P>>> instances,
             Session session,
@@ -45,7 +56,7 @@ public final class Suggestions {
             budget.spend(candidates.size() * Budget.CANDIDATE);
             Examples examples = new Examples(protocol, instances, system, groups, Examples.FEW, budget);
             if (examples.isRefuted()) {
-                return List.of();
+                return Found.NONE;
             }
             InductionCheck induction = new InductionCheck(system, prover, groups, budget);
             induction.ignore(
@@ -53,16 +64,17 @@ public final class Suggestions {
             List<Candidate> chosen = new Strengthening(
                             session, induction, examples, candidates, (done, total, task) -> {}, budget)
                     .forAllClaims();
-            return !chosen.isEmpty() && areProved(session, prover, chosen, open, budget)
-                    ? Statements.of(protocol, system.stated(), chosen)
-                    : List.of();
+            Set<String> closed = chosen.isEmpty() ? Set.of() : closed(session, prover, chosen, open, budget);
+            return closed.isEmpty() ? Found.NONE : new Found(Statements.of(protocol, system.stated(), chosen), closed);
         } catch (Budget.Spent e) {
-            return List.of();
+            return Found.NONE;
         }
     }
 
-    private static boolean areProved(
+    /** The open obligations that are proved with the invariants; none unless these are proved themselves. */
+    private static Set<String> closed(
             Session session, Prover prover, List<Candidate> chosen, Set<String> open, Budget budget) {
+        Set<String> closed = new HashSet<>();
         Set<String> names = chosen.stream().map(each -> each.formula.java()).collect(Collectors.toSet());
         for (Obligation obligation : Obligations.of(
                 session.system().with(chosen.stream().map(Candidate::stated).toList()))) {
@@ -72,12 +84,15 @@ public final class Suggestions {
                                 obligation.alternatives(), session.groups().least())
                         .get(0);
                 Outcome outcome = prover.prove(small, Prover.Patience.LITTLE);
-                if (!(outcome instanceof Outcome.Proved)) {
-                    return false;
+                if (outcome instanceof Outcome.Proved) {
+                    closed.add(obligation.name());
+                } else if (names.contains(obligation.claim())) {
+                    return Set.of();
                 }
                 budget.spend(outcome.effort());
             }
         }
-        return true;
+        closed.retainAll(open);
+        return closed;
     }
 }

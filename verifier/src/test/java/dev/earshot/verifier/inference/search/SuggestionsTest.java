@@ -57,8 +57,9 @@ class SuggestionsTest {
         Protocol<Stages> protocol = Protocol.of(Stages::new, spec -> spec.invariant("claimed", invariant));
         Prover prover = new Prover(Settings.USUAL);
         Session session = new Session(Reader.create().read(protocol).orElseThrow(), prover);
-        return Suggestions.statements(
-                protocol, Instances.of(protocol)::among, session, prover, Set.of("Only keeps: claimed"), effort);
+        return Suggestions.of(
+                        protocol, Instances.of(protocol)::among, session, prover, Set.of("Only keeps: claimed"), effort)
+                .statements();
     }
 
     @Test

@@ -1,0 +1,50 @@
+package dev.earshot.cli.verify;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.Folders;
+import dev.earshot.protocols.consensus.OneThirdRule;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What an interruption prints, at the last moment before the report. */
+@Tag("slow")
+class DecidedTest {
+    private static String interrupted(Specification<OneThirdRule<Integer>> claims) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream err = new PrintStream(bytes, true, UTF_8);
+        Console console = new Console(Path.of(""), Path.of(""), err, err, false, false, false, () -> 0, new Folders());
+        Protocol<OneThirdRule<Integer>> protocol = Protocol.of(OneThirdRule::new, claims);
+        try (Decided decided = new Decided(console, null)) {
+            try (VerifyProgress progress = new VerifyProgress(console, protocol, decided)) {
+                new Verifier(Options.usual().validating(10), progress, Reader.create()).verify(protocol);
+            }
+            bytes.reset();
+            decided.tell();
+        }
+        return bytes.toString(UTF_8);
+    }
+
+    @Test
+    void the_refuting_run_is_printed() {
+        assertThat(interrupted(spec -> spec.property("claimed", g -> g.none(p -> p.decided()))))
+                .contains("REFUTED  OneThirdRule.claimed\n", "1 Vote", "decides");
+    }
+
+    @Test
+    void the_advice_is_printed() {
+        assertThat(interrupted(spec -> spec.property("claimed", g -> g.round() > 0 || g.none(p -> p.decided()))))
+                .contains("so far NOT INDUCTIVE n=1   OneThirdRule.claimed")
+                .contains("  next: state \"claimed\" with spec.invariant instead of spec.property");
+    }
+}
