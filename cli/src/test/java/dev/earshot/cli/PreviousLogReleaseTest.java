@@ -1,0 +1,188 @@
+package dev.earshot.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.earshot.cli.log.resp.Wire;
+import dev.earshot.runtime.akka.cluster.Loopback;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Upgrades three real members of the key-value store of the previous release, whose {@code earshot-cli.jar} the
+ * property {@code previous.jar} names. A client writes at each member for as long as that runs.
+ */
+@Tag("heavy")
+class PreviousLogReleaseTest {
+    private static final String PREVIOUS = System.getProperty("previous.jar", "");
+    private static final String OWN = System.getProperty("java.class.path");
+    private static final String NEW_FOLDER = "has no state here";
+    private static final int WRITES = 20;
+    private static final int BATCH = 100;
+
+    /** Between two writes of a client, so that the load leaves a starting JVM room. */
+    private static final long PAUSE_NANOS = 50_000_000;
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder;
+
+    private final List<Process> started = new ArrayList<>();
+    private final AtomicLong sent = new AtomicLong();
+    /** By key. */
+    private final Map<String, String> acknowledged = new ConcurrentHashMap<>();
+
+    private final Queue<String> counts = new ConcurrentLinkedQueue<>();
+    private volatile boolean isWriting = true;
+
+    /** A JVM and its client, which releases a permit for each acknowledged write. */
+    private record Member(Process process, int port, Thread client, Semaphore writes) {}
+
+    @AfterEach
+    void kill() {
+        started.forEach(process -> process.destroyForcibly().onExit().join());
+    }
+
+    @Test
+    void its_members_are_replaced_one_at_a_time_and_no_acknowledged_write_is_lost() throws Exception {
+        assumeTrue(!PREVIOUS.isEmpty(), "-Dprevious.jar names no earlier release");
+        Loopback.write(folder, 3, "tls {}");
+        assertThat(Ran.in(folder, "certificates", "group.conf").exit()).isZero();
+        List<Member> members = new ArrayList<>();
+        for (int p = 0; p < 3; p++) {
+            members.add(serve(PREVIOUS, "old", p));
+        }
+        awaitWrites(members);
+        Ran newClient = Ran.in(folder, "log", "status", "group.conf", "--patience", "2m");
+        assertThat(newClient.out()).contains("RESULT answered=true ");
+
+        // the folder of p1 is that of a crash
+        for (int p = 0; p < 3; p++) {
+            Member old = members.remove(0);
+            (p == 1 ? old.process().destroyForcibly() : terminated(old.process())).waitFor();
+            old.client().join();
+            awaitWrites(members);
+            members.add(serve(OWN, "new", p));
+            awaitWrites(members);
+        }
+        isWriting = false;
+        for (Member member : members) {
+            member.client().join();
+        }
+
+        assertThat(counts).as("the replies to INCR").doesNotHaveDuplicates();
+        for (Member member : members) {
+            assertHasAllWrites(member);
+        }
+        assertThat(said("old-p0")).contains(NEW_FOLDER);
+        for (int p = 0; p < 3; p++) {
+            assertThat(said("new-p" + p)).doesNotContain(NEW_FOLDER);
+        }
+        Process oldClient = earshot(PREVIOUS, "client", "log status group.conf --patience 2m");
+        assertThat(new String(oldClient.getInputStream().readAllBytes(), UTF_8)).contains("RESULT answered=true ");
+
+        // the planted fault
+        try (Wire wire = new Wire(members.get(0).port())) {
+            wire.ask("DEL " + acknowledged.keySet().iterator().next());
+        }
+        assertThatThrownBy(() -> assertHasAllWrites(members.get(1))).hasMessageContaining("the acknowledged values");
+        System.out.println(
+                acknowledged.size() + " of " + sent + " writes were acknowledged, and all members have them");
+    }
+
+    private static Process terminated(Process process) {
+        process.toHandle().destroy();
+        return process;
+    }
+
+    private void assertHasAllWrites(Member member) throws IOException {
+        try (Wire wire = new Wire(member.port())) {
+            List<String> keys = List.copyOf(acknowledged.keySet());
+            for (int from = 0; from < keys.size(); from += BATCH) {
+                List<String> batch = keys.subList(from, Math.min(from + BATCH, keys.size()));
+                assertThat(wire.ask(batch.stream().map(key -> "GET " + key).toArray(String[]::new)))
+                        .as("the acknowledged values; the logs are in %s", folder)
+                        .map(reply -> reply.substring(reply.indexOf(' ') + 1))
+                        .isEqualTo(batch.stream().map(acknowledged::get).toList());
+            }
+            long count = Long.parseLong(wire.ask("GET count").get(0).split(" ", -1)[1]);
+            assertThat(count).isBetween((long) counts.size(), sent.get());
+        }
+    }
+
+    private void awaitWrites(List<Member> members) throws InterruptedException {
+        members.forEach(member -> member.writes().drainPermits());
+        for (Member member : members) {
+            assertThat(member.writes().tryAcquire(WRITES, 2, TimeUnit.MINUTES))
+                    .as("writes are acknowledged; the logs are in %s", folder)
+                    .isTrue();
+        }
+    }
+
+    private Member serve(String classPath, String release, int p) throws IOException {
+        Process process = earshot(classPath, release + "-p" + p, "log serve group.conf p" + p + " --port 0");
+        String ready = process.inputReader(UTF_8).readLine();
+        assertThat(ready).as(said(release + "-p" + p)).startsWith("p" + p + " serves on ");
+        int port = Integer.parseInt(ready.substring(ready.lastIndexOf(':') + 1));
+        Wire wire = new Wire(port);
+        Semaphore writes = new Semaphore(0);
+        Thread client = new Thread(() -> write(wire, writes), "client of p" + p);
+        client.setDaemon(true);
+        client.start();
+        return new Member(process, port, client, writes);
+    }
+
+    private void write(Wire wire, Semaphore writes) {
+        try (wire) {
+            while (isWriting) {
+                long number = sent.incrementAndGet();
+                List<String> replies = wire.ask("SET key" + number + " value" + number, "INCR count");
+                if (replies.get(1).startsWith(":")) {
+                    counts.add(replies.get(1));
+                }
+                if (replies.get(0).equals("+OK")) {
+                    acknowledged.put("key" + number, "value" + number);
+                    writes.release();
+                }
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
+        } catch (IOException e) {
+            // its member was stopped, and the last write may have taken effect or not
+        }
+    }
+
+    private Process earshot(String classPath, String log, String arguments) throws IOException {
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", classPath, Main.class.getName()));
+        command.addAll(List.of(arguments.split(" ")));
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectError(folder.resolve(log + ".log").toFile());
+        builder.environment().remove("EARSHOT_PASSWORD");
+        Process process = builder.start();
+        started.add(process);
+        return process;
+    }
+
+    private String said(String log) throws IOException {
+        return Files.readString(folder.resolve(log + ".log"));
+    }
+}
