@@ -52,6 +52,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reads one algorithm: its initial state, its rounds, then its claims. */
 final class ProtocolReader<P extends RoundProcess<?, ?>> {
@@ -183,12 +184,13 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         model.parameterFields()
                 .forEach((parameter, function) ->
                         values.set(function, new Value.Int(((Number) value(parameter, host.process())).longValue())));
-        Term term = Numbers.term(computed);
         Val actual = machine.constants.read(field, host.process());
-        boolean same = term != null && term.free().isEmpty() && Numbers.term(actual) != null
-                ? Evaluator.evaluate(term, values.build())
-                        .equals(Evaluator.evaluate(Numbers.term(actual), values.build()))
-                : areSame(computed, actual);
+        Term term = Numbers.term(computed);
+        boolean same = term != null && Numbers.term(actual) != null
+                ? areSame(term, Numbers.term(actual), values.build())
+                : computed instanceof Val.Data one && actual instanceof Val.Data two
+                        ? areSame(one.datum(), two.datum(), values.build())
+                        : computed.equals(actual);
         if (!same) {
             throw new Unreadable(
                     "field " + field.getName() + " of the process made here is " + value(field, host.process())
@@ -197,14 +199,33 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         }
     }
 
+    private static boolean areSame(Term computed, Term actual, Structure parameters) {
+        return computed.free().isEmpty()
+                && Evaluator.evaluate(computed, parameters).equals(Evaluator.evaluate(actual, parameters));
+    }
+
     /** Whether two constants are the same; sets of all processes or of none have bound variables of their own. */
-    private static boolean areSame(Val computed, Val actual) {
-        return computed instanceof Val.Data one
-                        && one.datum() instanceof Datum.Members left
-                        && actual instanceof Val.Data two
-                        && two.datum() instanceof Datum.Members right
-                ? left.body() instanceof Literal && left.body() == right.body()
-                : computed.equals(actual);
+    private static boolean areSame(Datum computed, Datum actual, Structure parameters) {
+        if (computed.equals(actual)) {
+            return true;
+        }
+        if (computed instanceof Datum.Atom one && actual instanceof Datum.Atom two) {
+            return areSame(one.term(), two.term(), parameters);
+        }
+        if (computed instanceof Datum.Members one && actual instanceof Datum.Members two) {
+            return one.body() instanceof Literal && one.body() == two.body();
+        }
+        if (computed instanceof Datum.Maybe one && actual instanceof Datum.Maybe two) {
+            return one.optional() == two.optional()
+                    && areSame(one.present(), two.present(), parameters)
+                    && (two.present() == Literal.FALSE || areSame(one.content(), two.content(), parameters));
+        }
+        return computed instanceof Datum.Product one
+                && actual instanceof Datum.Product two
+                && one.type() == two.type()
+                && IntStream.range(0, one.components().size())
+                        .allMatch(i -> areSame(
+                                one.components().get(i), two.components().get(i), parameters));
     }
 
     private boolean isVariable(Field field) {

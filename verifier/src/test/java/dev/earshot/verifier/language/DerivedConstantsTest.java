@@ -81,6 +81,23 @@ class DerivedConstantsTest {
         }
     }
 
+    record Quorum(int size, boolean isLarge) {}
+
+    static final class Composed extends Scaled {
+        final Quorum quorum;
+        final Optional<Integer> spare;
+
+        Composed(int f) {
+            this(f, 1);
+        }
+
+        Composed(int f, int more) {
+            super(f);
+            quorum = new Quorum(2 * f + more, f > 3);
+            spare = f > 0 ? Optional.of(f - 1) : Optional.empty();
+        }
+    }
+
     private static int exitCode(Specification<Scaled> premises) {
         return exitCode(() -> new Scaled(1), premises);
     }
@@ -133,5 +150,23 @@ class DerivedConstantsTest {
                     spec.invariant("positive", g -> g.forAll(p -> p.limit >= 0));
                 }))
                 .isZero();
+    }
+
+    private static int exitCode(Supplier<Composed> processes, int largest) {
+        return exitCode(processes, spec -> {
+            spec.constrain("small", p -> p.f >= 0 && p.f <= largest);
+            spec.property("not large", g -> g.forAll(p -> p.quorum.size() < 8 && p.spare.orElse(0) < 3));
+        });
+    }
+
+    @Test
+    void a_record_or_an_option_that_is_computed_from_a_parameter_is_read_for_all_its_values() {
+        assertThat(exitCode(() -> new Composed(1), 3)).isZero();
+        assertThat(exitCode(() -> new Composed(0), 4)).isEqualTo(1);
+    }
+
+    @Test
+    void one_that_the_parameters_do_not_give_is_refused() {
+        assertThat(exitCode(() -> new Composed(1, 2), 3)).isEqualTo(3);
     }
 }
