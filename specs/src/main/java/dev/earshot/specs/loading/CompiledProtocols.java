@@ -24,6 +24,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import java.util.zip.ZipException;
 
 /** Finds the subclasses of {@link RoundProcess} in folders and jars. It runs none of their code. */
@@ -160,14 +161,25 @@ public final class CompiledProtocols {
         try (JarFile jar = new JarFile(file.toFile(), false)) {
             List<String> files =
                     new ArrayList<>(jar.stream().map(JarEntry::getName).toList());
-            Manifest manifest = jar.getManifest();
-            String more = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-            for (String entry : more == null ? new String[0] : more.strip().split("\\s+")) {
-                beside(file, entry).ifPresent(place -> files.addAll(files(place, seen)));
-            }
+            addedBy(file).stream().filter(Files::isReadable).forEach(place -> files.addAll(files(place, seen)));
             return files;
         } catch (ZipException e) {
             throw new IOException("it is neither a folder nor a jar", e);
+        }
+    }
+
+    /**
+     * The folders and jars that the manifest of a jar adds to the class path, whether they exist or not.
+     *
+     * @throws IOException if the file is no jar
+     */
+    public static List<Path> addedBy(Path file) throws IOException {
+        try (JarFile jar = new JarFile(file.toFile(), false)) {
+            Manifest manifest = jar.getManifest();
+            String more = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            return Stream.of(more == null ? new String[0] : more.strip().split("\\s+"))
+                    .flatMap(entry -> beside(file, entry).stream())
+                    .toList();
         }
     }
 
@@ -177,7 +189,7 @@ public final class CompiledProtocols {
             URI address = jar.toUri().resolve(entry);
             return entry.isEmpty() || !"file".equals(address.getScheme())
                     ? Optional.empty()
-                    : Optional.of(Path.of(address)).filter(Files::isReadable);
+                    : Optional.of(Path.of(address));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
