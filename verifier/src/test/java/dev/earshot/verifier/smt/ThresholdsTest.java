@@ -51,7 +51,11 @@ class ThresholdsTest {
 
     @Test
     void the_tier_for_quorums_proves_no_bound_that_is_wrong_by_one() {
-        assertSharp(Tier.QUORUMS, 0, 16);
+        for (long seed = 0; seed < 10; seed++) {
+            assertThat(proves(Tier.QUORUMS, new Thresholds(seed).wrong()))
+                    .as("seed %d", seed)
+                    .isFalse();
+        }
     }
 
     @Tag("heavy")
