@@ -52,7 +52,7 @@ public final class Clauses {
         result.isGoal = true;
         result.add("not " + goal.label(), NormalForm.of(Terms.not(goal.formula())));
         List<Clause> all = new ArrayList<>(result.clauses);
-        if (tier == Tier.QUORUMS) {
+        if (tier.isByQuorums()) {
             all.addAll(result.sets.quorums(leaf.formulas()));
             result.focus.marks().forEach(mark -> all.add(Clause.of(mark)));
         } else {
@@ -165,8 +165,8 @@ public final class Clauses {
         Term plain = sets.withoutCounts(matrix);
         List<Var> variables = List.copyOf(plain.free());
         Focus.Usual usual = marked -> Triggers.of(variables, plain, isGoal, marked);
-        List<List<Term>> patterns = new ArrayList<>(
-                tier == Tier.QUORUMS ? focus.patterns(plain, usual) : usual.patterns(sets.makers(plain)));
+        List<List<Term>> patterns =
+                new ArrayList<>(tier.isByQuorums() ? focus.patterns(plain, usual) : usual.patterns(sets.makers(plain)));
         if (tier.looksFurther()) {
             patterns.addAll(Triggers.ofProxy(variables, plain));
         }

@@ -12,11 +12,14 @@ import static dev.earshot.verifier.formula.Terms.n;
 import static dev.earshot.verifier.formula.Terms.or;
 import static dev.earshot.verifier.formula.Terms.sub;
 
+import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.List;
 import java.util.Optional;
@@ -93,6 +96,27 @@ final class RingAxioms {
         return condition == lt(apply(Function.POSITION, q), k)
                 ? Optional.of(or(lt(k, integer(0)), le(size, k)))
                 : Optional.empty();
+    }
+
+    /**
+     * The size of the set of all q with the condition, if that compares the position of q with a closed term. Positions
+     * number the processes from 0 to n - 1, so the first k are k, as far as there are so many.
+     */
+    static Optional<Term> ofFirst(Term size, Var q, Term condition) {
+        boolean isNegated = condition instanceof Apply not && not.is(Operator.NOT);
+        if (!((isNegated ? ((Apply) condition).argument(0) : condition) instanceof Apply test)
+                || !(test.is(Operator.LT) || test.is(Operator.LE))) {
+            return Optional.empty();
+        }
+        Term position = apply(Function.POSITION, q);
+        boolean isBelow = test.argument(0) == position;
+        Term limit = test.argument(isBelow ? 1 : 0);
+        if (test.argument(isBelow ? 0 : 1) != position || !limit.free().isEmpty()) {
+            return Optional.empty();
+        }
+        Term k = test.is(Operator.LT) == isBelow ? limit : add(limit, integer(1));
+        Term first = Terms.ite(lt(k, integer(0)), integer(0), Terms.ite(lt(n(), k), n(), k));
+        return Optional.of(eq(size, isBelow == isNegated ? sub(n(), first) : first));
     }
 
     private static Term isPosition(Term number) {

@@ -78,7 +78,7 @@ final class Sets {
                 known = Terms.rebuild(apply.symbol(), arguments);
                 few(known);
             } else if (term instanceof Bind bind) {
-                known = counted(withoutCounts(bind.body(), done), bind.variable(), tier == Tier.QUORUMS ? CASES : 0);
+                known = counted(withoutCounts(bind.body(), done), bind.variable(), tier.isByQuorums() ? CASES : 0);
             } else {
                 known = term;
             }
@@ -193,8 +193,15 @@ final class Sets {
 
     /** What {@link Tier#QUORUMS} knows of sets in the place of {@link #axioms}, for a proof about these formulas. */
     List<Clause> quorums(List<Term> formulas) {
-        Quorums quorums = new Quorums(CARD, IN, set(senders.lies(holes.element, formulas), holes.element));
+        Term lies = senders.lies(holes.element, formulas);
+        Term liars = set(lies, holes.element);
+        Quorums quorums = new Quorums(CARD, IN, liars);
         List<Rule> rules = new ArrayList<>(quorums.axioms());
+        if (tier == Tier.SIDES) {
+            rules.addAll(quorums.ofBothSides());
+            RingAxioms.ofFirst(Terms.apply(CARD, liars), holes.element, lies)
+                    .ifPresent(size -> rules.add(new Rule("first positions", size, List.of())));
+        }
         made.forEach((skeleton, part) -> Senders.heard(skeleton, holes.element)
                 .filter(heard -> !heard.equals(skeleton))
                 .ifPresent(heard -> {
@@ -234,7 +241,7 @@ final class Sets {
         Set<List<Term>> patterns = new LinkedHashSet<>();
         patterns.add(List.of(in));
         Rewriting.visit(skeleton, part -> {
-            if (tier != Tier.QUORUMS
+            if (!tier.isByQuorums()
                     && part instanceof Apply apply
                     && apply.free().contains(holes.element)
                     && Triggers.isPattern(apply)) {

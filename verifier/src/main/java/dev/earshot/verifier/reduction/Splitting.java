@@ -88,7 +88,7 @@ public final class Splitting {
 
     /** The plain sequent in the form that the tier is to take apart. */
     public static Sequent prepared(Sequent plain, Tier tier) {
-        return tier == Tier.QUORUMS ? Picks.inserted(plain, new Naming.Alpha()::canonical) : plain;
+        return tier.isByQuorums() ? Picks.inserted(plain, new Naming.Alpha()::canonical) : plain;
     }
 
     /** One hypothesis for each conjunct, below universal quantifiers too. */

@@ -22,7 +22,12 @@ public enum Tier {
     /** As {@link #SENDERS}, but a set after the round is compared only with the same set before it. */
     NARROW(Feature.BY_SENDERS),
     /** Only the sets of the processes at hand are compared, each by its honest members and by its liars. */
-    QUORUMS;
+    QUORUMS,
+    /**
+     * As {@link #QUORUMS}, and the two sides are treated alike: the first k positions are exactly k, and sets meet among
+     * them too. A process in two quorums has sets of its own.
+     */
+    SIDES;
 
     private enum Feature {
         PARTS,
@@ -40,6 +45,11 @@ public enum Tier {
     /** Whether sets are compared without their parts. */
     boolean isOfWholes() {
         return !features.contains(Feature.PARTS);
+    }
+
+    /** Whether only the sets of the processes at hand are compared. */
+    boolean isByQuorums() {
+        return this == QUORUMS || this == SIDES;
     }
 
     /** Whether more processes are looked at than the sequent names. */

@@ -68,6 +68,19 @@ public final class Quorums {
         return axioms;
     }
 
+    /** Further axioms: sets meet among the liars too, and there is an honest process to speak of unless all lie. */
+    public List<Rule> ofBothSides() {
+        Term common = witness("lying in both", s, t);
+        Term honest = witness("honest in both", s, t);
+        Term somebody = witness("somebody honest");
+        Term meet = and(in(common, liars), in(common, s), in(common, t));
+        return List.of(
+                ofTwo("lying in both", or(le(add(lying(s), lying(t)), size(liars)), meet)),
+                Rule.of("somebody honest", or(le(honest(), integer(0)), isHonest(somebody))),
+                Rule.of("focus", near(somebody)),
+                Rule.of("focus", near(honest), central(s), central(t), honest));
+    }
+
     private List<Rule> ofOneSet() {
         Term zero = integer(0);
         Term member = witness("honest member", s);

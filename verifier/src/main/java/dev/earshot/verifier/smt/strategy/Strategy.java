@@ -6,6 +6,7 @@ import static dev.earshot.verifier.reduction.Tier.NARROW;
 import static dev.earshot.verifier.reduction.Tier.QUORUMS;
 import static dev.earshot.verifier.reduction.Tier.RICH;
 import static dev.earshot.verifier.reduction.Tier.SENDERS;
+import static dev.earshot.verifier.reduction.Tier.SIDES;
 import static dev.earshot.verifier.reduction.Tier.TRIPLES;
 import static dev.earshot.verifier.reduction.Tier.WHOLE;
 
@@ -35,6 +36,7 @@ public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
             new Strategy(Stage.SHORT, TRIPLES, Premises.NEEDED, Cases.SPLIT),
             new Strategy(Stage.SHORT, EAGER, Premises.NEEDED, Cases.SPLIT),
             new Strategy(Stage.SHORT, SENDERS, Premises.ALL, Cases.SPLIT),
+            new Strategy(Stage.SHORT, SIDES, Premises.ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, NARROW, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, SENDERS, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, LEAN, Premises.NEEDED_OR_ALL, Cases.SPLIT),
@@ -42,11 +44,13 @@ public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
             new Strategy(Stage.LONG, TRIPLES, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, QUORUMS, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, SIDES, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LAST, RICH, Premises.NEEDED_OR_ALL, Cases.SPLIT));
 
     /** Whether it adds nothing to the others for a sequent without counts. */
     public boolean isForCounts() {
-        return stage != Stage.FIRST && (tier == NARROW || tier == SENDERS || tier == TRIPLES || tier == QUORUMS);
+        return stage != Stage.FIRST
+                && (tier == NARROW || tier == SENDERS || tier == TRIPLES || tier == QUORUMS || tier == SIDES);
     }
 
     /**

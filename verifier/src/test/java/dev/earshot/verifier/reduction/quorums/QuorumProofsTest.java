@@ -179,6 +179,58 @@ class QuorumProofsTest {
         assertSharp(spec -> apart(spec, 0), spec -> apart(spec, 1));
     }
 
+    private void assertSharpBySides(Specification<Relay> right, Specification<Relay> wrong) {
+        Prover sides = new Prover(new Settings(
+                List.of(new Settings.Attempt(Tier.SIDES, new Effort(5_000_000, 5_000_000), 0)), Effort.USUAL, 1, 1, 1));
+
+        assertThat(sides.glance(step(right))).isInstanceOf(Outcome.Proved.class);
+        assertThat(sides.refute(step(wrong), 5)).isInstanceOf(SearchResult.Found.class);
+        assertThat(sides.glance(step(wrong))).isInstanceOf(Outcome.Unknown.class);
+    }
+
+    private static void honest(Spec<Relay> spec, int fewer) {
+        spec.step(
+                "honest",
+                (g, after) -> g.forAll(p -> g.count(q -> q.position() >= p.f && q.level == 1)
+                                + g.count(q -> q.position() >= p.f && q.level == 2)
+                                + fewer
+                        <= g.n() - p.f));
+    }
+
+    @Test
+    void the_first_f_are_no_fewer_than_f() {
+        assertSharpBySides(spec -> honest(spec, 0), spec -> honest(spec, 1));
+    }
+
+    private static void weighted(Spec<Relay> spec, int fewer) {
+        spec.step(
+                "weighted",
+                (g, after) -> g.forAll(p -> g.count(q -> q.level == 1)
+                                        + g.count(q -> q.position() < p.f && q.level == 1)
+                                        + g.count(q -> q.copies == 1)
+                                        + g.count(q -> q.position() < p.f && q.copies == 1)
+                                        + fewer
+                                <= g.n() + p.f
+                        || g.exists(q -> q.level == 1 && q.copies == 1)));
+    }
+
+    @Test
+    void weighted_quorums_meet() {
+        assertSharpBySides(spec -> weighted(spec, 0), spec -> weighted(spec, 1));
+    }
+
+    private static void somebody(Spec<Relay> spec, int more) {
+        spec.step(
+                "somebody",
+                (g, after) -> g.forAll(p ->
+                        g.exists(q -> q.position() >= p.f) && g.count(q -> q.position() >= p.f) + p.f >= g.n() + more));
+    }
+
+    @Test
+    void somebody_is_honest() {
+        assertSharpBySides(spec -> somebody(spec, 0), spec -> somebody(spec, 1));
+    }
+
     @Test
     void a_bound_is_found_on_what_such_a_round_computes() {
         Protocol<Relay> protocol = relay(spec -> {

@@ -18,6 +18,7 @@ import dev.earshot.verifier.formula.structure.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The axioms against their meaning, for all choices of three sets and the liars among one or two processes. */
@@ -30,7 +31,8 @@ class QuorumsTest {
     private static final Function WITNESS = Function.of("w", List.of(), Sort.PID, Role.SKOLEM);
 
     private final Quorums quorums = new Quorums(SIZE, IN, LIARS);
-    private final List<Rule> axioms = quorums.axioms();
+    private final List<Rule> axioms = Stream.concat(quorums.axioms().stream(), quorums.ofBothSides().stream())
+            .toList();
     private final List<Structure> all = structures();
 
     private static Function member(Object set) {
@@ -118,7 +120,7 @@ class QuorumsTest {
 
     @Test
     void none_holds_with_just_any_process_for_its_witness() {
-        assertThat(withWitnesses()).hasSize(9).allSatisfy(axiom -> {
+        assertThat(withWitnesses()).hasSize(11).allSatisfy(axiom -> {
             Term wrong = meaning(axiom, false);
             assertThat(all).anyMatch(structure -> !Evaluator.holds(wrong, structure));
         });
