@@ -51,6 +51,7 @@ public final class BranchNotes {
                     (isExact ? "" : "at least ") + (written - lines.size()) + " of " + written
                             + " branches of send and update can be taken from a state that satisfies the invariants");
         }
-        return lines;
+        // several branches of one line may read the same
+        return lines.stream().distinct().toList();
     }
 }
