@@ -30,7 +30,9 @@ import java.util.Set;
 
 /** Advises on obligations that have neither a proof nor a counterexample. */
 final class MissingProofs {
-    private static final String MORE_EFFORT = "verify with --effort 5, since an attempt ran out of budget";
+    /** It comes second: it was not tried, costs five times as much, and an attempt that diverges exhausts any budget. */
+    private static final String MORE_EFFORT =
+            "; failing that, verify with --effort 5, since an attempt ran out of budget";
 
     private static final Var P = Var.fresh("p", Sort.PID);
     private static final Var Q = Var.fresh("w", Sort.PID);
@@ -80,7 +82,7 @@ final class MissingProofs {
                 .or(() -> witnesses(evidence, siblings))
                 .or(() -> misfit.map(state -> new Step(evidence, "correct that witness, or add one for such states")))
                 .or(() -> fewerPremises(evidence))
-                .orElseGet(() -> new Step(evidence, failure.wantsEffort() ? MORE_EFFORT : byHand()));
+                .orElseGet(() -> new Step(evidence, byHand() + (failure.wantsEffort() ? MORE_EFFORT : "")));
         return misfit.isPresent()
                 ? step.of(Cause.CLAIM, misfit)
                 : step.of(Cause.PROVER, OpenCase.example(open, failure.leaf(), trials));

@@ -415,7 +415,7 @@ class DiagnosisTest {
         }));
         ClaimReport claim = claim(report, "true is kept");
 
-        assertThat(next(claim)).startsWith("verify with --effort");
+        assertThat(next(claim)).contains("verify with --effort");
         assertThat(diagnosis(claim).example().orElseThrow().caption()).contains("n=4 f=1");
     }
 
@@ -442,13 +442,15 @@ class DiagnosisTest {
     }
 
     @Test
-    void more_effort_is_advised_where_the_budget_ran_out() {
+    void more_effort_is_advised_second_where_the_budget_ran_out() {
         Report report = starved()
                 .verify(Protocol.of(
                         Adopt::new, spec -> spec.invariant("few counted", g -> g.forAll(p -> p.counted <= g.n()))));
 
         assertThat(next(claim(report, "few counted")))
-                .isEqualTo("verify with --effort 5, since an attempt ran out of budget");
+                .isEqualTo(
+                        "split the invariant into smaller ones, to see which part the prover cannot derive from init;"
+                                + " failing that, verify with --effort 5, since an attempt ran out of budget");
     }
 
     @Test
