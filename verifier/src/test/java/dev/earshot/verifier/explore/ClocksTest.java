@@ -10,10 +10,13 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyFloodMin;
 import dev.earshot.specs.toy.ToyLastVoting;
 import dev.earshot.verifier.explore.answer.Exploration;
+import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.explore.state.SearchSpace;
+import dev.earshot.verifier.explore.step.LocalStep;
+import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -57,6 +60,35 @@ class ClocksTest {
         Set<List<Object>> found = new HashSet<>();
         all.search().eachState(state -> found.add(seen(all.plan(), state)));
         assertThat(found).isEqualTo(normalised);
+    }
+
+    @Test
+    void the_trial_notices_a_condition_of_any_good_round_that_tells_late_phases_apart() {
+        assertThat(passesTrial(-1)).isTrue();
+        for (int link = 0; link < 6; link++) {
+            assertThat(passesTrial(link)).as("good round " + link).isFalse();
+        }
+    }
+
+    /** Of six good rounds, the given one has another condition from phase 9 on. */
+    private static boolean passesTrial(int odd) {
+        Protocol<ToyLastVoting<Integer>> protocol = Protocol.of(() -> new ToyLastVoting<Integer>(), spec -> {
+            var phases = spec.termination("ends");
+            for (int link = 0; link < 6; link++) {
+                boolean isOdd = link == odd;
+                phases.when("condition " + link, g -> !isOdd || g.phase() < 9 || g.forAll(p -> g.heard(p, p)))
+                        .then("step " + link, g -> true);
+            }
+        });
+        SearchSpace<ToyLastVoting<Integer>> plan = new Searches<>(
+                        Setup.of(protocol, ExplorationOptions.of(1).withRounds(8)))
+                .run()
+                .plan()
+                .plain();
+        List<int[]> initial = new ArrayList<>();
+        InitialStates.each(plan, LocalStep.of(plan), state -> initial.add(state.clone()));
+        int[] clocks = {protocol.fields().names().indexOf("ts")};
+        return new ClockTrial<>(plan, clocks, LocalStep.of(plan)).succeeds(initial);
     }
 
     private static List<Object> seen(SearchSpace<?> plan, int[] state) {

@@ -125,8 +125,19 @@ public final class ClockTrial<P extends RoundProcess<?, ?>> {
         }
 
         boolean sameOf(int[] state, int[] moved) {
-            return claims.stream().allMatch(claim -> value(claim, state) == value(claim, moved))
-                    && hearings.stream().allMatch(hearing -> hearing.of(state).equals(hearing.of(moved)));
+            for (Claim.OfState<P> claim : claims) {
+                if (value(claim, state) != value(claim, moved)) {
+                    return false;
+                }
+            }
+            // good rounds begin with a phase, so each condition applies at one place in it
+            int perPhase = plan.rounds().perPhase();
+            for (int link = state[StateLayout.ROUND] % perPhase; link < hearings.size(); link += perPhase) {
+                if (!hearings.get(link).of(state).equals(hearings.get(link).of(moved))) {
+                    return false;
+                }
+            }
+            return true;
         }
 
         /** 1 for true, 0 for false, -1 if its code throws, which it may in states that no good phase leads to. */

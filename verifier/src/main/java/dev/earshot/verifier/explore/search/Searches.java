@@ -47,6 +47,8 @@ public final class Searches<P extends RoundProcess<?, ?>> {
     private Deadline deadline;
     private int[] clocks;
     private int failedClocks;
+    /** What states kept when the clocks last passed their trial; a search that starts again need not repeat it. */
+    private Kept triedWith;
 
     /**
      * A search that kept enough.
@@ -250,16 +252,20 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         if (!canHaveClocks(plan)) {
             return plan;
         }
-        SearchSpace<P> plain = plan.plain();
-        List<int[]> initialStates = new ArrayList<>();
-        InitialStates.each(plain, LocalStep.of(plain), state -> initialStates.add(state.clone()));
         int[] fields = clockFields();
-        if (!new ClockTrial<>(plain, fields, LocalStep.of(plain)).succeeds(initialStates)) {
+        if (!plan.kept().equals(triedWith) && !passesTrial(plan.plain(), fields)) {
             failedClocks++;
             return plan;
         }
+        triedWith = plan.kept();
         clocks = fields;
         return plan.withClocks(fields);
+    }
+
+    private boolean passesTrial(SearchSpace<P> plain, int[] fields) {
+        List<int[]> initialStates = new ArrayList<>();
+        InitialStates.each(plain, LocalStep.of(plain), state -> initialStates.add(state.clone()));
+        return new ClockTrial<>(plain, fields, LocalStep.of(plain)).succeeds(initialStates);
     }
 
     private SearchSpace<P> classified(SearchSpace<P> plan) {
