@@ -18,10 +18,12 @@ public enum Tense {
 
     /** The state function, declared for the start of a round, at this moment. */
     public Function of(Function now) {
-        return switch (this) {
-            case INITIAL -> known.computeIfAbsent(now, it -> it.as(it.name() + "0", Role.INITIAL));
-            case NOW -> now;
-            case AFTER -> known.computeIfAbsent(now, it -> it.as(it.name() + "'", Role.STATE_PRIMED));
-        };
+        // validation asks very often, and computeIfAbsent locks where keys collide
+        Function function = this == NOW ? now : known.get(now);
+        return function != null ? function : known.computeIfAbsent(now, this::declared);
+    }
+
+    private Function declared(Function now) {
+        return this == INITIAL ? now.as(now.name() + "0", Role.INITIAL) : now.as(now.name() + "'", Role.STATE_PRIMED);
     }
 }

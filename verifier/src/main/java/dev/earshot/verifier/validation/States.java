@@ -2,6 +2,7 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
@@ -10,8 +11,6 @@ import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -31,22 +30,20 @@ final class States {
 
     /** Gives the function after the step its values, of the terms in the structure before. */
     private static void update(Layout.Update update, Structure before, Structure.Builder after, World world) {
+        Function function = Tense.AFTER.of(update.function());
+        Var self = update.arguments().get(0);
         boolean set = update.arguments().size() > 1;
-        int n = world.n;
         for (int p : world.watched) {
-            for (int e = 0; e < (set ? n : 1); e++) {
-                Map<Var, Value> variables = new HashMap<>();
-                List<Value> arguments = new ArrayList<>();
-                arguments.add(new Value.Process(p));
-                variables.put(update.arguments().get(0), new Value.Process(p));
-                if (set) {
-                    arguments.add(new Value.Process(e));
-                    variables.put(update.arguments().get(1), new Value.Process(e));
-                }
+            Value process = new Value.Process(p);
+            if (!set) {
                 after.set(
-                        Tense.AFTER.of(update.function()),
-                        arguments,
-                        Evaluator.evaluate(update.value(), before, variables));
+                        function, List.of(process), Evaluator.evaluate(update.value(), before, Map.of(self, process)));
+            }
+            for (int e = 0; set && e < world.n; e++) {
+                Value element = new Value.Process(e);
+                Map<Var, Value> variables =
+                        Map.of(self, process, update.arguments().get(1), element);
+                after.set(function, List.of(process, element), Evaluator.evaluate(update.value(), before, variables));
             }
         }
     }

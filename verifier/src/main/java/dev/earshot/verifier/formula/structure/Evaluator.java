@@ -36,17 +36,21 @@ public final class Evaluator {
 
     private final Structure structure;
     /** Of the innermost variable that has a value. */
-    private Scope scope = new Scope(null, null);
+    private Scope scope;
 
     /** A variable with its value; the outermost scope has none. */
     private static final class Scope {
         private final Var variable;
         private final Scope outer;
+        /** The term that is evaluated for each value of the variable. It is met once, so it is not remembered. */
+        private final Term body;
+
         private Value value;
         /** What is known of terms in which no variable further in is free; null if nothing is. */
         private Map<Term, Value> known;
 
-        Scope(Var variable, Scope outer) {
+        Scope(Var variable, Term body, Scope outer) {
+            this.body = body;
             this.variable = variable;
             this.outer = outer;
         }
@@ -64,11 +68,12 @@ public final class Evaluator {
         }
     }
 
-    private Evaluator(Structure structure, Map<Var, Value> values) {
+    private Evaluator(Structure structure, Map<Var, Value> values, Term whole) {
         this.structure = structure;
+        this.scope = new Scope(null, whole, null);
         if (!values.isEmpty()) {
             for (Map.Entry<Var, Value> each : values.entrySet()) {
-                enter(each.getKey()).set(each.getValue());
+                enter(each.getKey(), whole).set(each.getValue());
             }
         }
     }
@@ -88,7 +93,7 @@ public final class Evaluator {
 
     /** The value of a term whose free variables have the given values. */
     public static Value evaluate(Term term, Structure structure, Map<Var, Value> variables) {
-        return new Evaluator(structure, variables).value(term);
+        return new Evaluator(structure, variables, term).value(term);
     }
 
     private Value value(Term term) {
@@ -102,12 +107,19 @@ public final class Evaluator {
             return application(apply);
         }
         Scope widest = widest(term.free());
+        if (term == widest.body) {
+            return computed(term);
+        }
         Value value = widest.known == null ? null : widest.known.get(term);
         if (value == null) {
-            value = term instanceof Apply apply ? application(apply) : binding((Bind) term);
+            value = computed(term);
             widest.know(term, value);
         }
         return value;
+    }
+
+    private Value computed(Term term) {
+        return term instanceof Apply apply ? application(apply) : binding((Bind) term);
     }
 
     private Value valueOf(Var variable) {
@@ -143,7 +155,7 @@ public final class Evaluator {
     private Value binding(Bind bind) {
         if (bind.is(Binder.COUNT)) {
             long count = 0;
-            Scope own = enter(bind.variables().get(0));
+            Scope own = enter(bind.variables().get(0), bind.body());
             for (Value value : structure.domain(Sort.PID)) {
                 own.set(value);
                 if (truth(bind.body())) {
@@ -156,8 +168,8 @@ public final class Evaluator {
         return of(search(bind, 0, bind.is(Binder.EXISTS)));
     }
 
-    private Scope enter(Var variable) {
-        scope = new Scope(variable, scope);
+    private Scope enter(Var variable, Term body) {
+        scope = new Scope(variable, body, scope);
         return scope;
     }
 
@@ -167,7 +179,7 @@ public final class Evaluator {
             return truth(bind.body());
         }
         Var variable = bind.variables().get(index);
-        Scope own = enter(variable);
+        Scope own = enter(variable, bind.body());
         boolean found = !wanted;
         for (Value value : structure.domain(variable.sort())) {
             own.set(value);
