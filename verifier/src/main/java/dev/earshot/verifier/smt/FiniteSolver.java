@@ -30,7 +30,8 @@ import java.util.Set;
  * integers and more values were not tried.
  */
 final class FiniteSolver {
-    private static final SearchResult CANCELLED = new SearchResult.GaveUp(Z3.CANCELLED.reason(), Z3.CANCELLED.effort());
+    private static final Searched CANCELLED =
+            new Searched(new SearchResult.GaveUp(Z3.CANCELLED.reason(), Z3.CANCELLED.effort()));
     /** The share of the effort for a search with stand-ins, which proves nothing if it fails. */
     private static final int GUESSING = 16;
 
@@ -48,8 +49,9 @@ final class FiniteSolver {
         StandIns standIns = StandIns.of(sequent);
         long effort = 0;
         try {
-            SearchResult search =
-                    search(standIns.nearer(sequent), n, standIns.isEmpty() ? units : units / GUESSING, false);
+            SearchResult search = search(
+                            standIns.nearer(sequent), n, standIns.isEmpty() ? units : units / GUESSING, false)
+                    .result();
             if (standIns.isEmpty() || search instanceof SearchResult.GaveUp) {
                 return search;
             }
@@ -76,15 +78,22 @@ final class FiniteSolver {
         if (units < QUICK || !StandIns.of(sequent).isEmpty()) {
             return refute(sequent, n, units);
         }
-        SearchResult quick;
+        Searched quick;
         try {
             quick = search(sequent, n, units / QUICK, true);
         } catch (ArithmeticException e) {
             return refute(sequent, n, units);
         }
-        return quick instanceof SearchResult.None
-                ? quick
-                : refute(sequent, n, units).after(quick.effort());
+        return quick.isComplete()
+                ? quick.result()
+                : refute(sequent, n, units).after(quick.result().effort());
+    }
+
+    /** A result, and whether all structures of the domains were excluded, so that searching again finds no more. */
+    private record Searched(SearchResult result, boolean isComplete) {
+        Searched(SearchResult result) {
+            this(result, false);
+        }
     }
 
     private static boolean isRefuting(Structure structure, Sequent sequent) {
@@ -92,7 +101,7 @@ final class FiniteSolver {
                 && !Evaluator.holds(sequent.goal().formula(), structure);
     }
 
-    private SearchResult search(Sequent sequent, int n, long units, boolean isQuick) {
+    private Searched search(Sequent sequent, int n, long units, boolean isQuick) {
         if (z3.isCancelled()) {
             return CANCELLED;
         }
@@ -121,18 +130,20 @@ final class FiniteSolver {
             Reference.reachabilityFence(grounding);
             return switch (check.verdict()) {
                 case UNSATISFIABLE ->
-                    tried.beyond()
-                            .map(why -> (SearchResult) new SearchResult.GaveUp(why, check.effort()))
-                            .orElseGet(() -> new SearchResult.None(check.effort(), tried.bounds()));
-                case UNKNOWN -> new SearchResult.GaveUp(check.reason(), check.effort());
+                    new Searched(
+                            tried.beyond()
+                                    .map(why -> (SearchResult) new SearchResult.GaveUp(why, check.effort()))
+                                    .orElseGet(() -> new SearchResult.None(check.effort(), tried.bounds())),
+                            true);
+                case UNKNOWN -> new Searched(new SearchResult.GaveUp(check.reason(), check.effort()));
                 case SATISFIABLE -> {
                     if (isQuick) {
-                        yield new SearchResult.GaveUp("there may be a structure", check.effort());
+                        yield new Searched(new SearchResult.GaveUp("there may be a structure", check.effort()));
                     }
                     Structure plain = decoded(domains, wanted, grounding, solver.getModel());
                     Structure structure = flattening.lift(plain);
                     verify(sequent, structure);
-                    yield new SearchResult.Found(structure, check.effort());
+                    yield new Searched(new SearchResult.Found(structure, check.effort()));
                 }
             };
         });

@@ -85,6 +85,21 @@ class RenamedSearchTest {
     }
 
     @Test
+    void a_search_that_leaves_out_far_coordinators_says_so_and_is_not_repeated() {
+        Term phase = apply(Vocabulary.PHASE);
+        Term marked = apply(MARKED, apply(Vocabulary.COORDINATOR, phase));
+        Sequent valid = sequent(marked, forAll(P, apply(MARKED, P)), le(phase, integer(1000)));
+
+        SearchResult renamed = finite.refuteLikelyValid(valid, 3, UNITS);
+
+        assertThat(renamed)
+                .isInstanceOfSatisfying(
+                        SearchResult.GaveUp.class,
+                        it -> assertThat(it.reason()).isEqualTo("numbers of coordinators near 1000 are not searched"));
+        assertThat(renamed.effort()).isLessThan(finite.refute(valid, 3, UNITS).effort());
+    }
+
+    @Test
     void both_searches_agree_on_random_sequents() {
         assertAgreement(60);
     }
