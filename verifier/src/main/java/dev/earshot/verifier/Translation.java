@@ -86,12 +86,15 @@ final class Translation<P extends RoundProcess<?, ?>> {
         }
         forms = Optional.of(scheduler.later(
                 "validation of the simplifier",
-                () -> results.of(Gaps.class, () -> List.of(read, proved, options.proving()))
-                        .orElse(() -> {
-                            List<String> notes = new ArrayList<>();
-                            Forms.compare(scheduler.prover(options.proving()), read, proved, notes);
-                            return new Gaps(notes);
-                        })));
+                () -> new Gaps(Forms.of(read, proved).stream()
+                        .flatMap(part -> gaps(part).notes().stream())
+                        .toList())));
+    }
+
+    private Gaps gaps(Forms.Equivalence part) {
+        return results.of(Gaps.class, () -> List.of(part, options.proving()))
+                .orElse(() -> new Gaps(
+                        part.gap(scheduler.prover(options.proving())).stream().toList()));
     }
 
     /**

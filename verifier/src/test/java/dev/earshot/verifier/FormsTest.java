@@ -153,7 +153,7 @@ class FormsTest {
         assertThat(READ.print()).isNotEqualTo(PROVED.print());
         List<String> open = new ArrayList<>();
 
-        assertThat(Forms.compare(PROVER, READ, PROVED, open)).isPositive();
+        assertThat(compare(PROVER, READ, PROVED, open)).isPositive();
         assertThat(open).isEmpty();
     }
 
@@ -163,7 +163,7 @@ class FormsTest {
         Prover hasty = new Prover(new Settings(usual.attempts(), new Effort(1, 1), 1, 1, 1));
         List<String> open = new ArrayList<>();
 
-        Forms.compare(hasty, READ, PROVED, open);
+        compare(hasty, READ, PROVED, open);
 
         assertThat(open)
                 .contains(
@@ -173,7 +173,7 @@ class FormsTest {
 
     @Test
     void a_condition_that_simplifying_loses_is_found_in_a_small_group() {
-        assertThatThrownBy(() -> Forms.compare(PROVER, READ, forgetful(), new ArrayList<>()))
+        assertThatThrownBy(() -> compare(PROVER, READ, forgetful(), new ArrayList<>()))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageStartingWith(
                         "simplifying has changed what is said: both forms of round Vote of Voter differ in"
@@ -188,5 +188,12 @@ class FormsTest {
         assertThatThrownBy(() -> Validator.validate(VOTER, forgetful, 1, 300))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("differs from what the code does");
+    }
+
+    /** Returns how many formulas differ in form. */
+    private static int compare(Prover prover, TransitionSystem read, TransitionSystem proved, List<String> open) {
+        List<Forms.Equivalence> parts = Forms.of(read, proved);
+        parts.forEach(part -> part.gap(prover).ifPresent(open::add));
+        return parts.stream().mapToInt(Forms.Equivalence::formulas).sum();
     }
 }

@@ -69,41 +69,51 @@ public final class Forms {
         }
     }
 
-    /**
-     * Compares the two.
-     *
-     * @param open gets a sentence for each part that could not be compared
-     * @return how many formulas differ in form
-     * @throws AssertionError if they differ in what they say
-     */
-    public static int compare(Prover prover, TransitionSystem first, TransitionSystem last, List<String> open) {
-        return DeepStack.call(() -> compared(prover, first, last, open));
+    /** What has to be compared: the initial state, each round, and the claims. */
+    public static List<Equivalence> of(TransitionSystem first, TransitionSystem last) {
+        return DeepStack.call(() -> {
+            Forms forms = new Forms(first, last);
+            List<Equivalence> all = new ArrayList<>();
+            forms.parts().forEach((part, formulas) -> {
+                Sequent same = new Sequent(
+                        "both forms of " + part + " of " + first.name(),
+                        forms.given,
+                        new Labelled("they say the same", Terms.and(formulas)));
+                all.add(new Equivalence(part, same, formulas.size()));
+            });
+            return all;
+        });
     }
 
-    private static int compared(Prover prover, TransitionSystem first, TransitionSystem last, List<String> open) {
-        Forms forms = new Forms(first, last);
-        int compared = 0;
-        for (Map.Entry<String, List<Term>> part : forms.parts().entrySet()) {
-            compared += part.getValue().size();
-            Sequent same = new Sequent(
-                    "both forms of " + part.getKey() + " of " + first.name(),
-                    forms.given,
-                    new Labelled("they say the same", Terms.and(part.getValue())));
-            Optional<String> gap = Optional.empty();
-            for (int n = 1; n <= LARGEST_N && !part.getValue().isEmpty(); n++) {
-                SearchResult search = prover.refute(same, n);
-                if (search instanceof SearchResult.Found found) {
-                    throw new AssertionError("simplifying has changed what is said: " + same.name()
-                            + " differ in the structure\n" + found.structure());
+    /**
+     * That both forms of a part say the same.
+     *
+     * @param formulas how many differ in form
+     */
+    public record Equivalence(String part, Sequent same, int formulas) {
+        /**
+         * Searches small groups for a difference.
+         *
+         * @return a sentence if the part could not be compared
+         * @throws AssertionError if the forms differ in what they say
+         */
+        public Optional<String> gap(Prover prover) {
+            return DeepStack.call(() -> {
+                Optional<String> gap = Optional.empty();
+                for (int n = 1; n <= LARGEST_N && formulas > 0; n++) {
+                    SearchResult search = prover.refute(same, n);
+                    if (search instanceof SearchResult.Found found) {
+                        throw new AssertionError("simplifying has changed what is said: " + same.name()
+                                + " differ in the structure\n" + found.structure());
+                    }
+                    if (search instanceof SearchResult.GaveUp gaveUp && gap.isEmpty()) {
+                        gap = Optional.of("among n = " + n + " it is not known whether the form of " + part
+                                + " that is proved says what was read: " + gaveUp.reason());
+                    }
                 }
-                if (search instanceof SearchResult.GaveUp gaveUp && gap.isEmpty()) {
-                    gap = Optional.of("among n = " + n + " it is not known whether the form of " + part.getKey()
-                            + " that is proved says what was read: " + gaveUp.reason());
-                }
-            }
-            gap.ifPresent(open::add);
+                return gap;
+            });
         }
-        return compared;
     }
 
     /** By part of the system, what has to be true for the two forms to say the same. */
