@@ -26,6 +26,7 @@ import dev.earshot.verifier.store.Results;
 import dev.earshot.verifier.transition.RoundRelation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -204,8 +205,12 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         List<Future<Map<Obligation, Decision>>> tasks = new ArrayList<>();
         obligations.stream()
                 .collect(Collectors.groupingBy(Proofs::budgetOf, LinkedHashMap::new, Collectors.toList()))
-                .forEach(
-                        (name, sharing) -> tasks.add(scheduler.first(name, () -> inTurn(sharing, patience, needless))));
+                .values()
+                .stream()
+                // the claims with most obligations begin, so that no thread is left with a long one at the end
+                .sorted(Comparator.comparingInt(sharing -> -sharing.size()))
+                .forEach(sharing -> tasks.add(
+                        scheduler.first(budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, needless))));
         whenQueued.run();
         Map<Obligation, Decision> decided = new LinkedHashMap<>();
         obligations.forEach(each -> decided.put(each, null));
