@@ -2,6 +2,8 @@ package dev.earshot.cli;
 
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
+import dev.earshot.cli.verify.VerifyCommand;
+import dev.earshot.verifier.store.ProofStore;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +13,7 @@ import java.nio.file.Path;
 final class Rehearsal {
     private Rehearsal() {}
 
-    /** Runs them in this process; see JEP 350. */
+    /** Runs them in this process; see JEP 310. */
     public static void main(String[] args) {
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         Path here = Path.of("").toAbsolutePath();
@@ -19,7 +21,11 @@ final class Rehearsal {
                 new Console(here, here, nowhere, nowhere, false, false, false, System::nanoTime, new Folders());
         Shell.run(console, "list");
         Shell.run(console, "--help");
-        Shell.run(console, "verify", "TwoPhaseCommit", "--cases", "20", "--no-cache");
+        ProofStore store = ProofStore.inMemory();
+        // the second time loads what reads the cache
+        for (int i = 0; i < 2; i++) {
+            Shell.run(console, verify -> ((VerifyCommand) verify).use(store), "verify", "LastVoting", "--cases", "20");
+        }
         Shell.run(console, "sample", "OneThirdRule", "--n", "3", "--rounds", "100");
         Shell.run(console, "run", "LastVoting", "--n", "3");
     }

@@ -56,9 +56,7 @@ class LauncherTest {
     private void java(String version) throws IOException {
         write(folder.resolve("jdk/release"), "IMPLEMENTOR=\"x\"\nJAVA_VERSION=\"" + version + "\"\n");
         script(folder.resolve("jdk/bin/java"), """
-                for argument; do
-                  case $argument in -XX:ArchiveClassesAtExit=*) : >"${argument#*=}"; exit ;; esac
-                done
+                case $1 in -XX:DumpLoadedClassList=*) : >"${1#*=}"; exit ;; -Xshare:dump) : >"${3#*=}"; exit ;; esac
                 echo "$1" >>java.calls
                 [ "$1" != --dry-run ] || exit 0
                 echo "$@" | sed 's/.*-jar/-jar/'
@@ -232,7 +230,7 @@ class LauncherTest {
     /** The Java of this test, and a jar without classes of its own that starts {@link Echo}. */
     private void realJava() throws IOException {
         script(folder.resolve("jdk/bin/java"), """
-                case $1 in -XX:ArchiveClassesAtExit=*) : >"${1#*=}"; exit ;; esac
+                case $1 in -XX:DumpLoadedClassList=*) : >"${1#*=}"; exit ;; -Xshare:dump) : >"${3#*=}"; exit ;; esac
                 exec '%s/bin/java' "$@"
                 """.formatted(System.getProperty("java.home")));
         Manifest manifest = new Manifest();
@@ -303,19 +301,23 @@ class LauncherTest {
         "simulate X --runs 20000, '', -XX:MaxInlineLevel=6",
         "simulate --runs=1000000 X, '', -XX:MaxInlineLevel=6",
         "simulate X --runs 50000, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",
-        "simulate X --runs 50000, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2"
+        "simulate X --runs 50000, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2",
+        "verify X, '', -XX:TieredStopAtLevel=1",
+        "verify --no-cache --all, '', -XX:MaxInlineLevel=6 -XX:-OmitStackTraceInFastThrow",
+        "verify --all, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2"
     })
-    void only_a_long_simulation_gets_the_optimising_compiler(String command, String own, String flag) throws Exception {
+    void only_a_long_simulation_and_the_catalogue_get_the_optimising_compiler(String command, String own, String flag)
+            throws Exception {
         script(folder.resolve("jdk/bin/java"), "printf '%s\\n' \"$@\"\n");
 
         Launched launched = launch(Map.of("EARSHOT_JAVA_OPTS", own), command.split(" "));
 
-        assertThat(launched.text()).contains("\nsimulate\n");
+        assertThat(launched.text()).contains("\n" + command.split(" ")[0] + "\n");
         assertThat(String.join(
                         " ",
                         launched.text()
                                 .lines()
-                                .filter(line -> line.matches(".*(Tiered|InlineLevel).*"))
+                                .filter(line -> line.matches(".*(Tiered|InlineLevel|FastThrow).*"))
                                 .toList()))
                 .isEqualTo(flag);
     }
