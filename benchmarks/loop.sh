@@ -59,6 +59,7 @@ pair() {
 }
 
 # Compiles a copy of LastVoting into classes/, with one more property or invariant, which differs with the number.
+# The number stays small: the searches of small groups try the integers that the claims mention.
 edited() {
   mkdir -p "$work/source" "$work/next" "$work/classes"
   sed -e 's/^package .*/package edited;/' \
@@ -112,12 +113,12 @@ row() {
     watch-property | watch-invariant)
       local kind=${1#watch-}
       if [ -z "$watcher" ]; then
-        edited "$kind" 1000
+        edited "$kind" 1
         exec 3< <(exec "$this" watch "${copy[@]}" 2>&1)
         watcher=$!
         await waiting
       fi
-      edited "$kind" $(($2 + 1000))
+      edited "$kind" $(($2 + 1))
       await 'so far '
       answered=$(since "$saved")
       await waiting
@@ -153,6 +154,8 @@ echo '| what | pairs | this release | the other | ratio | least to greatest rati
 echo '|---|--:|--:|--:|--:|--:|'
 for name in $rows; do
   : >"$work/pairs"
+  # two rows make the same edits
+  rm -rf "$work/cache/earshot/results"
   for ((i = 1; i <= pairs; i++)); do
     row "$name" "$i"
   done
