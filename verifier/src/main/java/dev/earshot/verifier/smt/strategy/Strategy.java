@@ -49,8 +49,10 @@ public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
 
     /** Whether it adds nothing to the others for a sequent without counts. */
     public boolean isForCounts() {
-        return stage != Stage.FIRST
-                && (tier == NARROW || tier == SENDERS || tier == TRIPLES || tier == QUORUMS || tier == SIDES);
+        // its short attempt also knows that somebody stands behind the first f
+        return tier == SIDES
+                ? stage != Stage.SHORT
+                : stage != Stage.FIRST && (tier == NARROW || tier == SENDERS || tier == TRIPLES || tier == QUORUMS);
     }
 
     /**

@@ -232,6 +232,22 @@ class QuorumProofsTest {
     }
 
     @Test
+    void that_is_known_to_the_usual_strategies_where_nothing_is_counted() {
+        Sequent sequent = step(spec -> spec.step(
+                "by the honest",
+                (g, after) -> g.forAll(p -> g.exists(q -> q.position() >= p.f && q.level != p.copies)
+                        || g.exists(q -> q.level == p.copies))));
+        Sequent uncounted = new Sequent(
+                sequent.name(),
+                sequent.hypotheses().stream()
+                        .filter(it -> !it.formula().toString().contains("|{"))
+                        .toList(),
+                sequent.goal());
+
+        assertThat(new Prover(Settings.USUAL).proveForAll(uncounted)).isInstanceOf(Outcome.Proved.class);
+    }
+
+    @Test
     void a_bound_is_found_on_what_such_a_round_computes() {
         Protocol<Relay> protocol = relay(spec -> {
             spec.assume(ValueFaults.synchronousByzantine(p -> p.f));
