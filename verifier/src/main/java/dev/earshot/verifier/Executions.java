@@ -160,6 +160,18 @@ final class Executions<P extends RoundProcess<?, ?>> {
     }
 
     /**
+     * Searches runs of the size of this one that last until the end of the next phase, and break other claims. The
+     * parameters are free: sampling prefers their extremes, and a fault may need a value between them.
+     */
+    void beyond(Schedule run, List<StatedClaim> claims, BiConsumer<String, Trace> told) {
+        int phase = system.rounds().size();
+        int rounds = Math.min(longest(), ((run.rounds().size() + phase - 1) / phase + 1) * phase);
+        if (run.n() <= largest()) {
+            searchBoth(claims, run.n(), rounds, told);
+        }
+    }
+
+    /**
      * A run that breaks the claim in fewer rounds than this one, and then among fewer processes, as far as there is one.
      * All such searches share one budget.
      *

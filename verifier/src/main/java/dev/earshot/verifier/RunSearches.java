@@ -2,6 +2,7 @@ package dev.earshot.verifier;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -315,6 +316,13 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
         if (broken.isEmpty() || !helpers.containsAll(broken.keySet()) || !affordsSampling()) {
             return;
         }
+        broken.values().stream()
+                .map(Trace::schedule)
+                .max(Comparator.comparingInt(Schedule::n))
+                .ifPresent(run -> executions.beyond(run, open(claim -> !isHelper(claim)), this::refuteByAnyRun));
+        if (!helpers.containsAll(broken.keySet())) {
+            return;
+        }
         Set<String> claims = names(open(this::mayBeGoal));
         SampledRuns.Result result = SampledRuns.behind(protocol, claims, helpers, suspect, cancelled);
         result.runs().forEach(this::refuteByAnyRun);
@@ -323,7 +331,8 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
                 .toList();
         if (!standing.isEmpty() && helpers.containsAll(broken.keySet())) {
             notes.add("against " + String.join(", ", standing) + " " + result.searched()
-                    + "; what is refuted may only be too strong, so weaken it if its run is harmless");
+                    + "; that is no proof. If the refuting run is harmless, the claim that it breaks is too strong, and"
+                    + " otherwise the algorithm is wrong");
         }
     }
 

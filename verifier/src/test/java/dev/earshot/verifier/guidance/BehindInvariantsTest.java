@@ -77,10 +77,22 @@ class BehindInvariantsTest {
     }
 
     @Test
+    @Tag("heavy")
+    void a_property_is_refuted_where_the_parameter_is_at_neither_end_of_its_range() {
+        Report report = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
+                .verify(Protocol.of(() -> new MisweighedPaxos<Integer>(0)));
+
+        assertThat(report.claims())
+                .filteredOn(claim -> claim.verdict() instanceof Verdict.Refuted)
+                .extracting(Report.ClaimReport::name)
+                .contains("agreement");
+    }
+
+    @Test
     void a_property_that_no_run_breaks_is_named_with_the_search() {
         Report report = verified(spec -> spec.property("few counted", g -> g.forAll(p -> p.counted <= g.n())));
 
         assertThat(report.notes())
-                .anyMatch(note -> note.matches("against \"few counted\" no run was found among .* too strong, .*"));
+                .anyMatch(note -> note.matches("against \"few counted\" no run was found among .* is too strong, .*"));
     }
 }
