@@ -111,9 +111,9 @@ final class MisweighedPaxos<V extends Comparable<V>> extends CoordinatedProcess<
             spec.invariant(
                             "a new timestamp has the vote",
                             g -> g.forAll(p -> p.ts <= g.phase()
-                                    || p.ts == g.phase() + 1
+                                    || (p.ts == g.phase() + 1
                                             && g.at(p.coord()).commit
-                                            && g.at(p.coord()).vote.equals(p.x)))
+                                            && g.at(p.coord()).vote.equals(p.x))))
                     .after(MisweighedPaxos.Accept.class);
             spec.invariant("votes are inputs", (init, now) -> now.forAll(p -> init.exists(q -> q.x.equals(p.vote))));
 
