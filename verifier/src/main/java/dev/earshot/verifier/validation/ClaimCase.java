@@ -22,7 +22,6 @@ import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -76,19 +75,42 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
         comparison.look(Root.Stage.CLAIM, world.index, structure);
     }
 
-    /** What some code gave, or threw. */
-    private record Outcome(boolean value, Throwable thrown) {}
+    /** Some code on some states. It runs at most once, for all forms. */
+    private static final class Call {
+        private final Object code;
+        private final String when;
+        /** The terms that its outcome agrees with. Two forms have most in common. */
+        private Object agreeing;
 
-    /** Which code ran, and on which states. */
-    private record Call(Object code, String when) {}
+        private boolean hasRun;
+        private boolean value;
+        private Throwable thrown;
+
+        Call(Object code, String when) {
+            this.code = code;
+            this.when = when;
+        }
+
+        /** Whether the last comparison was with the same terms. */
+        boolean repeats(Object terms) {
+            Object before = agreeing;
+            agreeing = terms;
+            return before != null && terms.equals(before);
+        }
+
+        void run(BooleanSupplier running) {
+            if (!hasRun) {
+                hasRun = true;
+                thrown = Compared.thrownBy(() -> value = running.getAsBoolean());
+            }
+        }
+    }
 
     /** The comparisons of one validator in this case. */
     private final class Statements {
         private final Spec<P> spec = protocol.spec();
         private final Compared comparison;
-        private final Map<Call, Outcome> outcomes = new HashMap<>();
-        /** The terms that the outcome of each call agrees with. Two forms have most in common. */
-        private final Map<Call, Object> agreeing = new HashMap<>();
+        private final List<Call> calls = new ArrayList<>();
 
         Statements(Compared comparison) {
             this.comparison = comparison;
@@ -139,9 +161,10 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
                 return;
             }
             compare(read, world.index, read.name(), () -> holds(stated, now));
-            moved.initially(read)
-                    .ifPresent(
-                            said -> equal(read, new Call(read.name(), "initially"), said, () -> holds(stated, start)));
+            Optional<Moved.Said> said = moved.initially(read);
+            if (said.isPresent()) {
+                equal(read, call(read.name(), "initially"), said.get(), () -> holds(stated, start));
+            }
             atEnd(read, read.name(), moved, () -> holds(stated, after));
         }
 
@@ -152,7 +175,10 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
         }
 
         private void atEnd(StatedClaim read, Object id, Moved moved, BooleanSupplier code) {
-            moved.after(world.index, read).ifPresent(said -> equal(read, new Call(id, "after the round"), said, code));
+            Optional<Moved.Said> said = moved.after(world.index, read);
+            if (said.isPresent()) {
+                equal(read, call(id, "after the round"), said.get(), code);
+            }
         }
 
         private void termination(GoodRounds read, GoodPhases<P> stated, Moved moved) {
@@ -191,43 +217,46 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
                             "what is enforced",
                             read.at().get(world.index),
                             Map.of(read.process(), new Value.Process(p), read.heard(), new Value.Int(heard)),
-                            new Call(p, ""),
+                            call(p, ""),
                             () -> stated.claim().holds(process, heard));
                 }
             }
         }
 
-        private Outcome outcome(Call call, BooleanSupplier code) {
-            return outcomes.computeIfAbsent(call, any -> {
-                boolean[] value = new boolean[1];
-                Throwable thrown = Compared.thrownBy(() -> value[0] = code.getAsBoolean());
-                return new Outcome(value[0], thrown);
-            });
+        private Call call(Object code, String when) {
+            for (Call each : calls) {
+                if (each.when.equals(when) && each.code.equals(code)) {
+                    return each;
+                }
+            }
+            calls.add(new Call(code, when));
+            return calls.get(calls.size() - 1);
         }
 
         private void equal(StatedClaim read, Call call, Moved.Said said, BooleanSupplier code) {
-            if (said.equals(agreeing.put(call, said))
-                    || !world.affords(said.formula())
-                    || !world.affords(said.inRange())) {
+            if (call.repeats(said) || !world.affords(said.formula()) || !world.affords(said.inRange())) {
                 return;
             }
-            Outcome outcome = outcome(call, code);
-            if (outcome.thrown() == null && Evaluator.holds(said.inRange(), structure)) {
+            call.run(code);
+            if (call.thrown == null && Evaluator.holds(said.inRange(), structure)) {
                 comparison.equal(
-                        "\"" + read.name() + "\" " + call.when(),
-                        outcome.value(),
+                        "\"" + read.name() + "\" " + call.when,
+                        call.value,
                         () -> Evaluator.holds(said.formula(), structure));
             }
         }
 
         private void compare(StatedClaim read, int index, Object id, BooleanSupplier code) {
-            read.at(index).ifPresent(at -> compare("\"" + read.name() + "\"", at, Map.of(), new Call(id, ""), code));
+            Optional<StatedClaim.At> at = read.at(index);
+            if (at.isPresent()) {
+                compare("\"" + read.name() + "\"", at.get(), Map.of(), call(id, ""), code);
+            }
         }
 
         private void compare(
                 String what, StatedClaim.At at, Map<Var, Value> variables, Call call, BooleanSupplier code) {
             List<Object> terms = List.of(at.formula(), at.defined());
-            if (terms.equals(agreeing.put(call, terms)) || !world.affords(at.formula())) {
+            if (call.repeats(terms) || !world.affords(at.formula())) {
                 return;
             }
             for (Definedness each : at.defined()) {
@@ -235,11 +264,11 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
                     return;
                 }
             }
-            Outcome outcome = outcome(call, code);
-            if (comparison.defined(what, outcome.thrown(), at.defined(), structure, variables)) {
+            call.run(code);
+            if (comparison.defined(what, call.thrown, at.defined(), structure, variables)) {
                 comparison.equal(
                         what,
-                        outcome.value(),
+                        call.value,
                         () -> JavaValues.truth(Evaluator.evaluate(at.formula(), structure, variables)));
             }
         }
