@@ -62,6 +62,12 @@ final class ProofSearch {
     /** Whether small groups refute a leaf, by its fingerprint. */
     private final Map<ByteBuffer, Boolean> tested = new HashMap<>();
 
+    /**
+     * The units left for those tests, which all strategies share. Nested existentials have hundreds of witnesses, and
+     * one that is refuted reaches no check that would end the run.
+     */
+    private long forTests;
+
     private List<Step> steps = List.of();
     private @Nullable Failure last;
 
@@ -74,6 +80,10 @@ final class ProofSearch {
         this.guided = guided;
         this.finite = finite;
         this.spent = spent;
+        this.forTests = settings.attempts().stream()
+                .mapToLong(attempt -> attempt.effort().perSequent())
+                .max()
+                .orElse(0);
     }
 
     /** Whether the strategy proves the sequent, with one of the attempts that the settings have for its tier. */
@@ -252,9 +262,10 @@ final class ProofSearch {
                     .anyMatch(structure -> counterexample.stream().allMatch(each -> isSeen(each, structure)))) {
                 return true;
             }
-            for (int n = SMALL; n > 1; n--) {
+            for (int n = SMALL; n > 1 && forTests > 0; n--) {
                 SearchResult search = finite.refute(leaf, n, settings.finite().perCheck() / BRIEF);
                 spend(search.effort());
+                forTests -= search.effort();
                 if (search instanceof SearchResult.Found found) {
                     seen.add(found.structure());
                     return true;
