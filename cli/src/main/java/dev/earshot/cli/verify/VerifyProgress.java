@@ -53,7 +53,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void at(int done, int total, String task) {
-        progress.at(done, total, protocol.name() + ": " + task);
+        progress.at(done, total, protocol.name() + ": finished " + task);
     }
 
     @Override
