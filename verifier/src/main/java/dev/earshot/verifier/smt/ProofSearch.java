@@ -205,6 +205,10 @@ final class ProofSearch {
             Failure nearest = null;
             int furthest = -1;
             List<Choice.Alternative> open = choice.alternatives();
+            if (forTests <= 0) {
+                // untested guesses would take the budget of every strategy; the last alternative guesses no witness
+                open = open.subList(open.size() - 1, open.size());
+            }
             List<Structure> seen = new ArrayList<>();
             for (long units = Math.max(1, full / SHORT); !open.isEmpty(); units = full) {
                 List<Choice.Alternative> exhausted = new ArrayList<>();
@@ -216,7 +220,8 @@ final class ProofSearch {
                     }
                     int before = leaves;
                     int kept = steps.size();
-                    limit = nearest == null ? full : units;
+                    long given = nearest == null ? full : units;
+                    limit = given;
                     boolean shown = all(tasks(alternative));
                     limit = full;
                     if (shown || isCutShort) {
@@ -227,7 +232,7 @@ final class ProofSearch {
                         furthest = leaves - before;
                         nearest = failure;
                     }
-                    if (stopped && units < full) {
+                    if (stopped && given < full) {
                         exhausted.add(alternative);
                     }
                 }
