@@ -119,6 +119,18 @@ final class RingAxioms {
         return Optional.of(eq(size, isBelow == isNegated ? sub(n(), first) : first));
     }
 
+    /** The same formula, in which "is the first process" is said by a position. That needs no axiom of laps. */
+    static Term byPositions(Term formula) {
+        Term first = apply(Function.IN_TURN, integer(0));
+        return Rewriting.rewrite(
+                formula,
+                part -> part instanceof Apply test
+                                && test.is(Operator.EQ)
+                                && test.arguments().contains(first)
+                        ? eq(apply(Function.POSITION, test.argument(test.argument(0) == first ? 1 : 0)), integer(0))
+                        : part);
+    }
+
     private static Term isPosition(Term number) {
         return and(le(integer(0), number), lt(number, n()));
     }

@@ -91,6 +91,18 @@ public final class Splitting {
         return tier.isByQuorums() ? Picks.inserted(plain, new Naming.Alpha()::canonical) : plain;
     }
 
+    /** An equivalent sequent, in which a process is not compared with the first one, but its position with 0. */
+    public static Sequent byPositions(Sequent sequent) {
+        return new Sequent(
+                sequent.name(),
+                sequent.hypotheses().stream().map(Splitting::byPositions).toList(),
+                byPositions(sequent.goal()));
+    }
+
+    private static Labelled byPositions(Labelled part) {
+        return new Labelled(part.label(), RingAxioms.byPositions(part.formula()));
+    }
+
     /** One hypothesis for each conjunct, below universal quantifiers too. */
     static Sequent conjuncts(Sequent sequent) {
         List<Labelled> hypotheses = new ArrayList<>();

@@ -92,7 +92,8 @@ final class ProofSearch {
             if (attempt.tier() == strategy.tier()) {
                 Run run = new Run(attempt, strategy.stage().isShort());
                 Sequent flat = plain.computeIfAbsent(sequent, it -> new Flattening(it).plain());
-                if (run.proves(Splitting.prepared(flat, strategy.tier()), strategy.cases())) {
+                Sequent named = strategy.isByPositions() ? Splitting.byPositions(flat) : flat;
+                if (run.proves(Splitting.prepared(named, strategy.tier()), strategy.cases())) {
                     steps = run.steps;
                     return true;
                 }

@@ -221,6 +221,8 @@ public final class Prover {
                 .toList();
         List<Strategy> chosen = known.stream()
                 .filter(it -> it.stage().compareTo(last) <= 0 && (hasCounts || !it.isForCounts()))
+                .filter(it ->
+                        !it.isByPositions() || !Splitting.byPositions(sequent).equals(sequent))
                 .toList();
         return chosen.isEmpty() ? known.stream().limit(1).toList() : chosen;
     }

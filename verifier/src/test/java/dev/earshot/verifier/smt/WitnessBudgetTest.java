@@ -33,8 +33,8 @@ class WitnessBudgetTest {
         List<Labelled> hypotheses = new ArrayList<>();
         for (int i = 0; i < CONSTANTS; i++) {
             Term next = apply(Function.of("c" + i, List.of(), Sort.INT, Role.SKOLEM));
-            constants.forEach(
-                    other -> hypotheses.add(new Labelled("one is 0", or(eq(next, integer(0)), eq(other, integer(0))))));
+            constants.forEach(other ->
+                    hypotheses.add(new Labelled("one is 0", or(eq(next, integer(0)), eq(other, integer(0))))));
             constants.add(next);
         }
         Var p = Var.fresh("p", Sort.PID);

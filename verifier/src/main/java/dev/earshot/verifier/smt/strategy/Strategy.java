@@ -19,10 +19,11 @@ import java.util.List;
  * soon.
  *
  * @param tier which axioms are instantiated; the settings give each tier its budget and seed
+ * @param isByPositions whether the first process is known by its position only
  * @hidden
  */
 @Internal
-public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
+public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases, boolean isByPositions) {
     /** The right strategy is usually quick and a wrong one takes all its budget, so all are first tried briefly. */
     public static final List<Strategy> TABLE = List.of(
             new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.BY_SOLVER),
@@ -45,7 +46,13 @@ public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
             new Strategy(Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, QUORUMS, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, SIDES, Premises.NEEDED_OR_ALL, Cases.SPLIT),
-            new Strategy(Stage.LAST, RICH, Premises.NEEDED_OR_ALL, Cases.SPLIT));
+            new Strategy(Stage.LAST, RICH, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LAST, WHOLE, Premises.ALL, Cases.SPLIT, true));
+
+    /** One that takes processes as the sequent names them. */
+    public Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
+        this(stage, tier, premises, cases, false);
+    }
 
     /** Whether it adds nothing to the others for a sequent without counts. */
     public boolean isForCounts() {
@@ -67,7 +74,7 @@ public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
         SHORT,
         /** Attempts with their whole budget. */
         LONG,
-        /** The attempt with most instances. */
+        /** The attempt with most instances, and what few sequents need. */
         LAST;
 
         /** Whether a check gets a part of the budget, and the solver splits on the oldest instances first. */
