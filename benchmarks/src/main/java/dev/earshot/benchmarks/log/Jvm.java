@@ -9,12 +9,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /** A fresh JVM with the flags of this one. It reports on its standard output, and ends with its parent. */
 final class Jvm implements AutoCloseable {
     /** Tells reports from what a library prints. */
     private static final String MARK = "report ";
+
+    /** In the child: the turns that the parent has given. */
+    private static final Semaphore TURNS = new Semaphore(0);
 
     private final Process process;
     private final BufferedReader output;
@@ -57,9 +61,23 @@ final class Jvm implements AutoCloseable {
 
     /** Has the JVM call the {@code answer} that it gave to {@link #serve}. */
     String ask() throws IOException {
+        signal();
+        return expect();
+    }
+
+    /** Ends the JVM's {@link #awaitTurn}, and returns the report that follows, or the empty string if it has ended. */
+    String turn() throws IOException {
+        try {
+            signal();
+        } catch (IOException e) {
+            return "";
+        }
+        return next();
+    }
+
+    private void signal() throws IOException {
         process.getOutputStream().write('\n');
         process.getOutputStream().flush();
-        return expect();
     }
 
     /** Sends SIGKILL, and waits for the end. */
@@ -79,9 +97,18 @@ final class Jvm implements AutoCloseable {
 
     /** In the child: answers each {@link #ask}, and ends the JVM when the parent has gone. */
     static void serve(Supplier<String> answer) {
+        listen(() -> report(answer.get()));
+    }
+
+    /** In the work of {@link #child}: waits for the parent's {@link #turn}. */
+    static void awaitTurn() throws InterruptedException {
+        TURNS.acquire();
+    }
+
+    private static void listen(Runnable onSignal) {
         try {
             while (System.in.read() >= 0) {
-                report(answer.get());
+                onSignal.run();
             }
         } catch (IOException e) {
             System.err.println("lost the parent: " + e);
@@ -91,7 +118,7 @@ final class Jvm implements AutoCloseable {
 
     /** In the child: does the work, and ends the JVM whatever threads the work has left. */
     static void child(Callable<?> work) {
-        new Thread(() -> serve(() -> "")).start();
+        new Thread(() -> listen(TURNS::release)).start();
         int status = 1;
         try {
             work.call();

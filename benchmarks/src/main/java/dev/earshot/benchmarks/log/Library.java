@@ -39,10 +39,8 @@ enum Library {
     }
 
     /** The floor works only when the driver waits, so it has no open loop. */
-    List<Row> rows(Setup setup, Options options) {
-        return Row.of(setup, options).stream()
-                .filter(row -> this != FLOOR || !row.isOpen())
-                .toList();
+    boolean takes(Row row) {
+        return this != FLOOR || !row.isOpen();
     }
 
     /** A peer sees none of Earshot's libraries, so it runs with the versions that it names itself. */

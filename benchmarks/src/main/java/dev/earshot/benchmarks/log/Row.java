@@ -6,6 +6,7 @@ import java.util.List;
 /** A load on a setup: commands of so many bytes, with so many in flight or in open loop. */
 record Row(Setup setup, int bytes, int inFlight) {
     static final int OPEN_LOOP = 0;
+    private static final int SLICES = 6;
 
     /** The closed loops, and then the open ones. */
     static List<Row> of(Setup setup, Options options) {
@@ -21,6 +22,11 @@ record Row(Setup setup, int bytes, int inFlight) {
 
     boolean isOpen() {
         return inFlight == OPEN_LOOP;
+    }
+
+    /** In how many turns it is measured. */
+    int slices() {
+        return isOpen() ? 1 : SLICES;
     }
 
     List<String> words() {

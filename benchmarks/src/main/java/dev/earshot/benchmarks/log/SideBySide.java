@@ -9,7 +9,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs a {@link Trial} for each setup and system, the systems of a setup one after the other. */
+/** Runs a {@link Trial} for each setup and system. The systems of a setup take turns, so that they share the noise. */
 final class SideBySide {
     static final List<Option> OPTIONS = List.of(
             Option.among("system", "earshot,microraft,jgroups,jraft,floor"),
@@ -29,16 +29,12 @@ final class SideBySide {
 
     private SideBySide() {}
 
-    /** Adds each row to the results, and writes the CSV file after each trial. */
+    /** Adds each row to the results, and writes the CSV file after each setup. */
     static void run(Options options, Results results) throws IOException {
         for (int run = 1; run <= options.number("runs"); run++) {
             for (Setup setup : setups(options)) {
-                for (String system : options.words("system")) {
-                    if (Library.of(system).supports(setup)) {
-                        trial(options, Library.of(system), setup, run, results);
-                        Files.writeString(Path.of(options.text("out"), "log.csv"), results.csv());
-                    }
-                }
+                compare(options, setup, run, results);
+                Files.writeString(Path.of(options.text("out"), "log.csv"), results.csv());
             }
         }
         if (results.isEmpty()) {
@@ -56,23 +52,52 @@ final class SideBySide {
         return setups;
     }
 
-    private static void trial(Options options, Library library, Setup setup, int run, Results results)
-            throws IOException {
+    private static void compare(Options options, Setup setup, int run, Results results) throws IOException {
+        Map<Library, Jvm> trials = new EnumMap<>(Library.class);
+        try (Scratch scratch = Scratch.in(options)) {
+            try {
+                for (Library library : Library.values()) {
+                    if (options.words("system").contains(library.word()) && library.supports(setup)) {
+                        Jvm trial = start(options, library, setup, scratch.path());
+                        trials.put(library, trial);
+                        // its warm-up ends before the next begins
+                        trial.next();
+                    }
+                }
+                for (Row row : Row.of(setup, options)) {
+                    measure(trials, row).forEach((library, report) -> {
+                        Results.Sample sample = new Results.Sample(library, row, run, figures(report));
+                        results.add(sample);
+                        System.err.println(sample.csv());
+                    });
+                }
+            } finally {
+                trials.values().forEach(Jvm::close);
+            }
+        }
+    }
+
+    private static Jvm start(Options options, Library library, Setup setup, Path scratch) throws IOException {
         List<String> arguments = options.with(
                 "--system", library.word(),
                 "--members", String.valueOf(setup.members()),
                 "--transport", setup.transport(),
                 "--store", setup.store());
-        try (Scratch scratch = Scratch.in(options)) {
-            arguments.add(scratch.path().toString());
-            try (Jvm jvm = new Jvm(library.classPath(), Trial.class, arguments)) {
-                for (Row row : library.rows(setup, options)) {
-                    Results.Sample sample = new Results.Sample(library, row, run, figures(jvm.next()));
-                    results.add(sample);
-                    System.err.println(sample.csv());
+        arguments.add(Files.createDirectory(scratch.resolve(library.word())).toString());
+        return new Jvm(library.classPath(), Trial.class, arguments);
+    }
+
+    /** The report of each system's last slice. */
+    private static Map<Library, String> measure(Map<Library, Jvm> trials, Row row) throws IOException {
+        Map<Library, String> reports = new EnumMap<>(Library.class);
+        for (int slice = 0; slice < row.slices(); slice++) {
+            for (Map.Entry<Library, Jvm> trial : trials.entrySet()) {
+                if (trial.getKey().takes(row)) {
+                    reports.put(trial.getKey(), trial.getValue().turn());
                 }
             }
         }
+        return reports;
     }
 
     private static Map<Metric, Double> figures(String report) {

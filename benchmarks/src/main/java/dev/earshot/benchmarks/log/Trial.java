@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import jdk.jfr.Configuration;
 import jdk.jfr.Recording;
 import org.HdrHistogram.Histogram;
 
-/** The JVM of one system in one setup. It warms up, then measures, checks and reports each row. */
+/** The JVM of one system in one setup. It warms up, then measures, checks and reports a slice of a row in each turn. */
 final class Trial {
     private static final double QUIET_JIT = 0.05;
 
@@ -24,7 +25,7 @@ final class Trial {
         Setup setup = Setup.of(options.text("members"), options.text("transport"), options.text("store"));
         this.options = options;
         library = Library.of(options.text("system"));
-        rows = library.rows(setup, options);
+        rows = Row.of(setup, options).stream().filter(library::takes).toList();
         machines = Checksum.forMembers(setup.members());
         driver = new Driver(library.start(setup, machines, directory));
     }
@@ -40,13 +41,11 @@ final class Trial {
 
     private void run() throws Exception {
         warmUp();
-        double seconds = options.number("seconds");
+        Jvm.report("warm");
         for (Row row : rows) {
-            measure(row, seconds / 5);
+            Jvm.awaitTurn();
             long restores = restores();
-            Map<Metric, Double> figures =
-                    options.text("jfr").equals("on") ? profile(row, seconds) : measure(row, seconds);
-            Checksum.check(machines, driver.sent(), Await.PATIENCE);
+            Map<Metric, Double> figures = options.text("jfr").equals("on") ? profile(row) : measure(row);
             figures.put(Metric.RESTORES, (double) (restores() - restores));
             Jvm.report(figures.entrySet().stream().map(Object::toString).collect(Collectors.joining(" ")));
         }
@@ -69,25 +68,25 @@ final class Trial {
         Checksum.check(machines, driver.sent(), Await.PATIENCE);
     }
 
-    private Map<Metric, Double> measure(Row row, double seconds) throws Exception {
+    private Map<Metric, Double> measure(Row row) throws Exception {
         Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-        long before = driver.sent();
-        Usage start = Usage.now();
-        Usage used;
-        if (row.isOpen()) {
-            Driver.Timeline times = driver.openLoop(row.bytes(), options.number("rate"), seconds);
-            used = Usage.since(start);
-            Histogram latency = times.latency();
-            figures.put(Metric.P50_US, latency.getValueAtPercentile(50) / 1e3);
-            figures.put(Metric.P99_US, latency.getValueAtPercentile(99) / 1e3);
-            figures.put(Metric.P999_US, latency.getValueAtPercentile(99.9) / 1e3);
-            figures.put(Metric.MAX_US, latency.getMaxValue() / 1e3);
-            figures.put(Metric.LATE_US, times.lateness().getValueAtPercentile(50) / 1e3);
-        } else {
-            driver.closedLoop(row.bytes(), row.inFlight(), seconds);
-            used = Usage.since(start);
+        double seconds = options.number("seconds") / row.slices();
+        Usage used = Usage.NONE;
+        double commands = 0;
+        for (int slice = 0; slice < row.slices(); slice++) {
+            if (slice > 0) {
+                Jvm.report("sliced");
+                Jvm.awaitTurn();
+            }
+            load(row, seconds / 5);
+            long before = driver.sent();
+            Usage start = Usage.now();
+            Optional<Driver.Timeline> times = load(row, seconds);
+            used = used.plus(Usage.since(start));
+            commands += (double) (driver.sent() - before);
+            times.ifPresent(it -> putLatency(it, figures));
+            Checksum.check(machines, driver.sent(), Await.PATIENCE);
         }
-        double commands = (double) (driver.sent() - before);
         figures.put(Metric.PER_SECOND, commands / used.wall());
         figures.put(Metric.CPU_US, used.cpu() * 1e6 / commands);
         figures.put(Metric.ALLOCATED_BYTES, used.allocated() / commands);
@@ -96,11 +95,28 @@ final class Trial {
         return figures;
     }
 
-    private Map<Metric, Double> profile(Row row, double seconds) throws Exception {
+    private Optional<Driver.Timeline> load(Row row, double seconds) throws Exception {
+        if (row.isOpen()) {
+            return Optional.of(driver.openLoop(row.bytes(), options.number("rate"), seconds));
+        }
+        driver.closedLoop(row.bytes(), row.inFlight(), seconds);
+        return Optional.empty();
+    }
+
+    private static void putLatency(Driver.Timeline times, Map<Metric, Double> figures) {
+        Histogram latency = times.latency();
+        figures.put(Metric.P50_US, latency.getValueAtPercentile(50) / 1e3);
+        figures.put(Metric.P99_US, latency.getValueAtPercentile(99) / 1e3);
+        figures.put(Metric.P999_US, latency.getValueAtPercentile(99.9) / 1e3);
+        figures.put(Metric.MAX_US, latency.getMaxValue() / 1e3);
+        figures.put(Metric.LATE_US, times.lateness().getValueAtPercentile(50) / 1e3);
+    }
+
+    private Map<Metric, Double> profile(Row row) throws Exception {
         try (Recording recording = new Recording(Configuration.getConfiguration("profile"))) {
             recording.enable("jdk.ExecutionSample").withPeriod(Duration.ofMillis(2));
             recording.start();
-            Map<Metric, Double> figures = measure(row, seconds);
+            Map<Metric, Double> figures = measure(row);
             recording.stop();
             recording.dump(Path.of(options.text("out"), library.word() + "-" + String.join("-", row.words()) + ".jfr"));
             return figures;

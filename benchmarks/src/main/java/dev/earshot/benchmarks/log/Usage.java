@@ -11,6 +11,8 @@ import java.util.Objects;
 
 /** What this whole process has used: seconds of wall time, CPU, JIT compilation and GC pauses, and bytes allocated. */
 record Usage(double wall, double cpu, double jit, double gc, long allocated) {
+    static final Usage NONE = new Usage(0, 0, 0, 0, 0);
+
     static Usage now() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long gcMillis = ManagementFactory.getGarbageCollectorMXBeans().stream()
@@ -34,6 +36,10 @@ record Usage(double wall, double cpu, double jit, double gc, long allocated) {
                 end.jit - start.jit,
                 end.gc - start.gc,
                 end.allocated - start.allocated);
+    }
+
+    Usage plus(Usage more) {
+        return new Usage(wall + more.wall, cpu + more.cpu, jit + more.jit, gc + more.gc, allocated + more.allocated);
     }
 
     /** The heap in use after a full collection, in MiB. */
