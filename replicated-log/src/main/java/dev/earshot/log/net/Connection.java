@@ -6,11 +6,11 @@ import dev.earshot.runtime.tls.Tls;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoop;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One TCP connection: TLS, the hellos, envelopes, and pings that find it half-open. Used on its event loop only. */
 @SuppressWarnings("FutureReturnValueIgnored")
-final class Connection extends ByteToMessageDecoder {
+final class Connection extends ChannelInboundHandlerAdapter {
     /** A connection with more unsent bytes than this has no room. */
     static final int BACKLOG = 32 << 20;
 
@@ -78,6 +78,7 @@ final class Connection extends ByteToMessageDecoder {
     private final Greeter greeter;
     private final boolean dials;
     private final String other;
+    private final Inbound inbound = new Inbound();
     private @Nullable Receiver receiver;
     private @Nullable Future<?> timer;
     private String failure = "";
@@ -95,7 +96,8 @@ final class Connection extends ByteToMessageDecoder {
         this.other = other;
         channel.config()
                 .setTcpNoDelay(true)
-                .setRecvByteBufAllocator(new AdaptiveRecvByteBufAllocator(512, 2048, 1 << 20))
+                .setRecvByteBufAllocator(
+                        self.tls().isPresent() ? new AdaptiveRecvByteBufAllocator(512, 2048, 1 << 20) : inbound)
                 .setWriteBufferWaterMark(new WriteBufferWaterMark(BACKLOG / 2, BACKLOG));
     }
 
@@ -232,11 +234,23 @@ final class Connection extends ByteToMessageDecoder {
             send(Wire.begin(Wire.PING, 0));
         }
         wrote = false;
+        inbound.shrink();
     }
 
     @Override
-    protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> unused) {
+    public void channelRead(ChannelHandlerContext context, Object read) {
         silentTicks = 0;
+        inbound.add((ByteBuf) read);
+        inbound.awaits(takeEnvelopes(inbound.bytes()));
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        inbound.release();
+    }
+
+    /** Returns the bytes that the next envelope lacks, if its length has come. */
+    private int takeEnvelopes(ByteBuf in) {
         while (isOpen() && in.readableBytes() >= Integer.BYTES) {
             int length = in.getInt(in.readerIndex());
             if (receiver == null) {
@@ -247,7 +261,7 @@ final class Connection extends ByteToMessageDecoder {
                 throw new MalformedException("an envelope is not of 1 to " + receiver.largest() + " bytes");
             }
             if (in.readableBytes() - Integer.BYTES < length) {
-                return;
+                return Integer.BYTES + length - in.readableBytes();
             }
             ByteBuffer body = in.nioBuffer(in.readerIndex() + Integer.BYTES, length);
             in.skipBytes(Integer.BYTES + length);
@@ -256,6 +270,7 @@ final class Connection extends ByteToMessageDecoder {
         if (!isOpen()) {
             in.skipBytes(in.readableBytes());
         }
+        return 0;
     }
 
     private void take(byte kind, ByteBuffer in) {
@@ -316,7 +331,6 @@ final class Connection extends ByteToMessageDecoder {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        discardSomeReadBytes();
         if (received && receiver != null) {
             received = false;
             receiver.drained();
