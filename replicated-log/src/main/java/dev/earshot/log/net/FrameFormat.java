@@ -30,6 +30,7 @@ final class FrameFormat {
     /** An envelope of this size takes no further message. */
     private static final int FULL = 16 << 20;
 
+    private static final int MESSAGE_BYTES = 64;
     private static final int LAST_ROUND = 1 << 30;
     private static final int POSITION_BYTES = 4 * Long.BYTES + Integer.BYTES;
 
@@ -42,7 +43,7 @@ final class FrameFormat {
 
     /** Hands over the envelopes of a frame in order, as long as the receiver asks for more. */
     void write(Frame frame, Predicate<ByteBuf> to) {
-        ByteBuf out = begin(frame);
+        ByteBuf out = begin(frame, estimate(frame));
         int items = 0;
         for (Packet packet : frame.packets()) {
             List<Message> messages = packet.messages();
@@ -52,7 +53,7 @@ final class FrameFormat {
                     if (!to.test(out)) {
                         return;
                     }
-                    out = begin(frame);
+                    out = begin(frame, 0);
                     items = 0;
                 }
                 int count = write(packet, next, ITEMS - ++items, out);
@@ -63,11 +64,25 @@ final class FrameFormat {
         boolean unused = to.test(out);
     }
 
-    private static ByteBuf begin(Frame frame) {
-        return Wire.begin(Wire.FRAME, 0)
+    private static ByteBuf begin(Frame frame, int bytes) {
+        return Wire.begin(Wire.FRAME, bytes)
                 .writeLong(frame.disk())
                 .writeLong(frame.boot())
                 .writeBoolean(frame.hears());
+    }
+
+    /** About the bytes of a frame's first envelope, so that its buffer is seldom copied to grow. */
+    private static int estimate(Frame frame) {
+        long bytes = 0;
+        for (Packet packet : frame.packets()) {
+            for (Message message : packet.messages()) {
+                Object value = message instanceof Message.Said said
+                        ? said.payload()
+                        : message instanceof Message.Decided decided ? decided.value() : null;
+                bytes += MESSAGE_BYTES + (value instanceof Batch batch ? batch.weight() : 0);
+            }
+        }
+        return (int) Math.min(bytes, 2 * FILLED);
     }
 
     /** Writes the messages from the first on that fit, and counts them. Only the last part has the sender's commit. */
