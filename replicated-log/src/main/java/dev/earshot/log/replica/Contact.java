@@ -29,6 +29,9 @@ final class Contact {
     boolean urgent;
     boolean sentSinceTick;
 
+    /** The weight of the decisions that wait for a frame to it. */
+    long lingering;
+
     Contact(String name, long now) {
         this.name = name;
         this.heardAt = now;

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,8 +58,10 @@ public final class Host {
     private final ArrayDeque<Replica> dirty = new ArrayDeque<>();
     private final List<Replica> awake = new ArrayList<>();
     private final List<Replica> waitingForDisk = new ArrayList<>();
+    private final Set<Replica> paced = new LinkedHashSet<>();
 
     private long now;
+    private long pacedUntil;
     private long nextTick;
     private boolean lingers;
     private long lingersUntil;
@@ -187,6 +190,10 @@ public final class Host {
         if (now - nextTick >= 0) {
             tick();
         }
+        if (!paced.isEmpty() && now - pacedUntil >= 0) {
+            paced.forEach(this::schedule);
+            paced.clear();
+        }
         // a replica that is scheduled again by its own step waits for the next, so that a step always ends
         for (int left = dirty.size(); left > 0; left--) {
             Replica replica = dirty.removeFirst();
@@ -206,7 +213,8 @@ public final class Host {
         if (!dirty.isEmpty()) {
             return now;
         }
-        return lingers && lingersUntil - nextTick < 0 ? lingersUntil : nextTick;
+        long next = lingers && lingersUntil - nextTick < 0 ? lingersUntil : nextTick;
+        return !paced.isEmpty() && pacedUntil - next < 0 ? pacedUntil : next;
     }
 
     /** A member that was paused has not listened, so it does not count that time as the silence of others. */
@@ -271,6 +279,7 @@ public final class Host {
             contact.refusals.clear();
             contact.pending.clear();
             contact.urgent = false;
+            contact.lingering = 0;
             contact.sentSinceTick = !packets.isEmpty();
             ports.send(contact.name, new Frame(disk, boot, diskWorks && hears(contact), packets));
         }
@@ -321,6 +330,12 @@ public final class Host {
             replica.isAwake = true;
             awake.add(replica);
         }
+    }
+
+    /** Gives the replica a step at this time, or earlier. */
+    void scheduleAt(Replica replica, long time) {
+        pacedUntil = paced.isEmpty() || time - pacedUntil < 0 ? time : pacedUntil;
+        paced.add(replica);
     }
 
     void schedule(Replica replica) {

@@ -11,6 +11,9 @@ import java.util.function.Function;
 
 /** The other members of one log, and the messages for them. */
 final class Peers {
+    /** Decisions of this weight fill a frame well, and leave while they are still in the processor's cache. */
+    private static final int FILLED = 1 << 17;
+
     private record Held(Peer to, Message message, long ticket, boolean mayWait) {}
 
     private final Host host;
@@ -96,6 +99,8 @@ final class Peers {
                     && said.slot() == slot
                     && host.protocol.isFirstProposal(said.round())) {
                 outbox.set(i, new Message.Decided(slot, value));
+                to.contact.lingering += value.weight();
+                to.contact.urgent |= to.contact.lingering >= FILLED;
                 outbox.subList(i, outbox.size())
                         .removeIf(it -> it instanceof Message.Said later && later.slot() == slot);
                 return;

@@ -18,6 +18,12 @@ final class Proposals {
     /** Beyond this weight chunks are dropped; their sessions repeat them. */
     private static final long MOST_BYTES = 64 << 20;
 
+    /** A lighter batch costs more in messages and wake-ups than in bytes. */
+    private static final int SMALL = 1 << 16;
+
+    /** The longest time from one batch until a small one follows, in nanoseconds. */
+    private static final long PACE = 1_000_000;
+
     private record Key(long session, long number) {}
 
     private final Host host;
@@ -27,6 +33,7 @@ final class Proposals {
     private final Set<Part.Seated> seated = new LinkedHashSet<>();
     private long bytes;
     private long nonce;
+    private long dueAt;
 
     Proposals(Host host, Election election) {
         this.election = election;
@@ -50,10 +57,20 @@ final class Proposals {
         seated.add(part);
     }
 
+    /** Whether the next batch is small, and the last one so recent that its decision is worth waiting for. */
+    boolean isFilling() {
+        return bytes < SMALL && host.now() - dueAt < 0;
+    }
+
+    long dueAt() {
+        return dueAt;
+    }
+
     /** The next batch, which is empty if nothing waits. */
     Batch take() {
         List<Part> parts = new ArrayList<>(seated);
         seated.clear();
+        dueAt = host.now() + Math.min(PACE, host.settings.retry() / 16);
         for (long least = bytes - Limits.BATCH; bytes > least && !chunks.isEmpty(); ) {
             parts.add(election.vetted(remove().chunk()));
         }

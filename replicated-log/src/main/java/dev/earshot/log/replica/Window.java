@@ -22,6 +22,9 @@ final class Window {
     private static final int MOST_EARLY = 4 * Limits.MEMBERS;
     private static final int LONGEST_BACKOFF = 3;
 
+    /** Behind this many slots in flight, a small batch may wait to fill. */
+    private static final int UNPACED = 2;
+
     private record Early(Peer from, long disk, Message.OfSlot message) {}
 
     private final class Open implements Slot.Effects {
@@ -279,6 +282,10 @@ final class Window {
         long last = Math.max(through, touched);
         for (long number = state.slot + 1; canRun(number) && (number <= last || !proposals.isEmpty()); number++) {
             int self = state.membership.at(number).process(host.name, host.disk);
+            if (number > last && number > state.slot + UNPACED && proposals.isFilling()) {
+                host.scheduleAt(replica, proposals.dueAt());
+                return;
+            }
             if (self >= 0) {
                 drive(at(number), self == 0 && number > forgottenThrough, proposals);
             }

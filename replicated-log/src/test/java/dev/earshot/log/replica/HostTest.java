@@ -3,6 +3,8 @@ package dev.earshot.log.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Frame;
@@ -93,6 +95,25 @@ class HostTest {
     }
 
     @Test
+    void behind_slots_in_flight_small_batches_wait_for_a_moment_and_large_ones_do_not() {
+        receive("p0", 0, new Message.Genesis(new Config(GENESIS.seats(), "p2", 0)));
+        receive("p1", 0, new Message.Status(true, false));
+        for (int session = 1; session <= 5; session++) {
+            relay(session, 1);
+        }
+        assertThat(proposals()).containsExactly(1, 1);
+
+        now = host.deadline();
+        host.step();
+        sync();
+        assertThat(now).isLessThan(SETTINGS.retry() / 8);
+        assertThat(proposals()).containsExactly(1, 1, 3);
+
+        relay(6, 1 << 16);
+        assertThat(proposals()).containsExactly(1, 1, 3, 1);
+    }
+
+    @Test
     void a_host_keeps_only_the_name_of_a_log_that_it_has_closed() {
         host.close(replica);
 
@@ -110,6 +131,20 @@ class HostTest {
                 .map(Sent::message)
                 .filter(kind::isInstance)
                 .map(kind::cast)
+                .toList();
+    }
+
+    private void relay(long session, int bytes) {
+        replica.relay(Chunk.of(session, 0, 1, 0, Chunk.Kind.COMMAND, new byte[][] {new byte[bytes]}), answers -> {});
+        host.step();
+        sync();
+    }
+
+    /** The number of chunks in each batch that was proposed. */
+    private List<Integer> proposals() {
+        return sent(Message.Said.class).stream()
+                .distinct()
+                .map(said -> ((Batch) said.payload()).parts().size())
                 .toList();
     }
 
