@@ -7,10 +7,10 @@ import java.util.function.BooleanSupplier;
  * wake-up would have cost, and each spends the time that it took. Without credit, the loop just sleeps for a while.
  */
 final class Spin {
-    private static final long WAKE_UP_NANOS = 70_000;
+    private static final long WAKE_UP_NANOS = 40_000;
     private static final long LONGEST_NANOS = 300_000;
     private static final long MOST_CREDIT = 2_000_000;
-    private static final int SLEEPS = 512;
+    private static final int SLEEPS = 1024;
 
     private long credit = MOST_CREDIT;
     private int sleeps;
