@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ public final class Loop {
     private static final int LOCAL_STEPS = 64;
 
     private static final long NEVER = Long.MAX_VALUE;
+
+    /** The syncs of its hosts that other threads are doing. */
+    final AtomicInteger syncsElsewhere = new AtomicInteger();
 
     private final Job<?> ended = new Call<>(() -> true);
     /** A lock-free stack, newest first. Whoever finds it empty wakes the loop. */

@@ -87,7 +87,7 @@ public final class Shell implements Ports, Network.Listener {
                         name,
                         setup.identity(),
                         random::nextLong,
-                        new Syncer(syncer, loop.hasSockets()),
+                        new Syncer(syncer, loop),
                         this::synced,
                         DiskStore.SEGMENT_BYTES);
         try {

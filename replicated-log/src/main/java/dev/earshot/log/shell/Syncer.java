@@ -11,24 +11,31 @@ final class Syncer implements Executor {
     private static final long SHORT_NANOS = 1_000_000;
 
     private final Executor other;
-    private final boolean mayBlock;
+    private final Loop loop;
 
     /** A moving average of the time of a task. */
     private final AtomicLong nanos = new AtomicLong();
 
-    /** Only a thread that serves one host may block; that of a local group would sync one member after the other. */
-    Syncer(Executor other, boolean mayBlock) {
+    Syncer(Executor other, Loop loop) {
         this.other = other;
-        this.mayBlock = mayBlock;
+        this.loop = loop;
     }
 
     @Override
     public void execute(Runnable task) {
-        if (mayBlock && nanos.get() < SHORT_NANOS) {
+        // the thread of a local group would sync one member after the other, so it leaves the first to another
+        if ((loop.hasSockets() || loop.syncsElsewhere.get() > 0) && nanos.get() < SHORT_NANOS) {
             timed(task);
-        } else {
-            other.execute(() -> timed(task));
+            return;
         }
+        loop.syncsElsewhere.incrementAndGet();
+        other.execute(() -> {
+            try {
+                timed(task);
+            } finally {
+                loop.syncsElsewhere.decrementAndGet();
+            }
+        });
     }
 
     private void timed(Runnable task) {
