@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -74,6 +75,32 @@ class MembersTest {
             assertThat(failure(logs.get(1).handOver("p2")).reason()).isEqualTo(LogException.Reason.REFUSED);
             logs.get(1).remove("p2").join();
             assertThat(logs.get(1).status().members()).hasSize(2);
+        }
+    }
+
+    @Test
+    void of_two_removals_at_once_that_together_would_stop_the_log_one_is_refused() {
+        try (LocalGroup group = quick().local(4)) {
+            List<ReplicatedLog<Journal>> logs = group.open("a", Journal::new);
+            append(logs.get(0), "a");
+            group.stop(3);
+            for (ReplicatedLog<Journal> log : logs.subList(0, 3)) {
+                await(log, status -> !status.members().get(3).reachable());
+            }
+
+            Runnable release = Logs.block(logs.get(0));
+            List<CompletableFuture<?>> removals =
+                    List.of(logs.get(1).remove("p1"), logs.get(2).remove("p2"));
+            release.run();
+
+            assertThat(removals.stream()
+                            .map(it -> it.handle((done, thrown) -> thrown).join()))
+                    .filteredOn(Objects::nonNull)
+                    .singleElement()
+                    .asString()
+                    .contains("would stop the log");
+            append(logs.get(0), "b");
+            assertThat(text(logs.get(0))).isEqualTo("ab");
         }
     }
 

@@ -2,11 +2,14 @@ package dev.earshot.log.replica;
 
 import dev.earshot.log.data.Change;
 import dev.earshot.log.data.Chunk;
+import dev.earshot.log.data.Limits;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Message;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,9 @@ final class Election {
     private final State state;
     private final Peers peers;
     private final Set<String> supporters = new HashSet<>();
+
+    /** The voters whose removal or demotion this member has proposed, each with the last slot that can hold it. */
+    private final Map<String, Long> leaving = new HashMap<>();
 
     /** The driver that the present attempt is to replace. */
     private @Nullable Seat missed;
@@ -57,28 +63,33 @@ final class Election {
         return peer.contact.reachable && peer.holds(seat);
     }
 
-    /** The chunk, without the changes that would stop the log because members are down at present. */
+    /**
+     * The chunk, without the changes that would stop the log because members are down at present. Those of earlier
+     * chunks may or may not be decided, so it assumes the worst: voters that are up leave, and those that are down stay.
+     */
     Chunk vetted(Chunk chunk) {
         if (chunk.kind() != Chunk.Kind.CHANGE) {
             return chunk;
         }
         List<Seat> voters = new ArrayList<>(state.membership.latest().voters());
+        leaving.values().removeIf(last -> last <= state.slot);
         byte[][] changes = chunk.commands().clone();
         for (int i = 0; i < changes.length; i++) {
             Change change = Change.of(changes[i]);
+            Seat seat = state.membership.latest().config().seat(change.name());
             List<Seat> others = voters.stream()
-                    .filter(it -> !it.name().equals(change.name()))
+                    .filter(it -> !it.equals(seat) && !(leaving.containsKey(it.name()) && isUp(it)))
                     .toList();
-            if (others.size() == voters.size() || others.isEmpty()) {
+            if (seat == null || !voters.contains(seat) || others.isEmpty()) {
                 continue;
             }
             long up = others.stream().filter(this::isUp).count();
             boolean leaves = change.kind() == Change.Kind.REMOVE || change.kind() == Change.Kind.LEARNER;
-            boolean isDown = voters.stream().filter(this::isUp).count() == up;
-            if ((leaves && 2 * up <= others.size()) || (change.kind() == Change.Kind.LEAD && isDown)) {
+            if ((leaves && 2 * up <= others.size()) || (change.kind() == Change.Kind.LEAD && !isUp(seat))) {
                 changes[i] = new Change(Change.Kind.WITHHELD, change.name(), "").bytes();
             } else if (leaves) {
-                voters.retainAll(others);
+                voters.remove(seat);
+                leaving.put(seat.name(), state.slot + Limits.WINDOW);
             }
         }
         return Chunk.of(chunk.session(), chunk.born(), chunk.number(), chunk.acknowledged(), chunk.kind(), changes);
