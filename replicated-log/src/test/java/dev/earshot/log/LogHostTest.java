@@ -124,6 +124,18 @@ class LogHostTest {
     }
 
     @Test
+    void a_state_machine_that_leaves_an_interrupt_set_does_not_stop_the_host() throws IOException {
+        ReplicatedLog<Journal> log = start(builder(), group(1, "")).get(0);
+
+        var appended = log.read(Read.STALE, machine -> {
+            Thread.currentThread().interrupt();
+            return log.append(Journal.bytes("a"));
+        });
+
+        assertThat(appended.join().value().join().index()).isEqualTo(1);
+    }
+
+    @Test
     @Tag("slow")
     void the_metrics_port_of_a_group_file_is_served() throws IOException {
         Path file = Loopback.write(folder, 1, "");

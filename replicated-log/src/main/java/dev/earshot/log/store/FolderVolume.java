@@ -91,7 +91,19 @@ final class FolderVolume implements Volume {
         // Windows cannot open a directory
         if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             try (FileChannel names = FileChannel.open(directory, READ)) {
-                names.force(true);
+                uninterrupted(() -> names.force(true));
+            }
+        }
+    }
+
+    /** An interrupt that a state machine or a callback has left on this thread would close the channel. */
+    private static void uninterrupted(Snapshots.Action action) throws IOException {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            action.run();
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
             }
         }
     }
@@ -115,28 +127,34 @@ final class FolderVolume implements Volume {
     private record Channel(FileChannel channel) implements File {
         @Override
         public long size() throws IOException {
-            return channel.size();
+            long[] size = new long[1];
+            uninterrupted(() -> size[0] = channel.size());
+            return size[0];
         }
 
         @Override
         public void read(long position, ByteBuffer into) throws IOException {
-            for (long start = position - into.position(); into.hasRemaining(); ) {
-                if (channel.read(into, start + into.position()) < 0) {
-                    throw new EOFException("a file ends at offset " + channel.size());
+            uninterrupted(() -> {
+                for (long start = position - into.position(); into.hasRemaining(); ) {
+                    if (channel.read(into, start + into.position()) < 0) {
+                        throw new EOFException("a file ends at offset " + channel.size());
+                    }
                 }
-            }
+            });
         }
 
         @Override
         public void write(long position, ByteBuffer bytes) throws IOException {
-            for (long start = position - bytes.position(); bytes.hasRemaining(); ) {
-                channel.write(bytes, start + bytes.position());
-            }
+            uninterrupted(() -> {
+                for (long start = position - bytes.position(); bytes.hasRemaining(); ) {
+                    channel.write(bytes, start + bytes.position());
+                }
+            });
         }
 
         @Override
         public void force() throws IOException {
-            channel.force(false);
+            uninterrupted(() -> channel.force(false));
         }
 
         @Override
