@@ -142,6 +142,7 @@ final class Membership {
                 change.kind() == Change.Kind.LEARNER ? Seat.Role.LEARNER : votes ? Seat.Role.VOTER : Seat.Role.JOINING);
     }
 
+    /** A refusal is an answer, and so part of the digest: other words would stop a member of another release. */
     private Optional<String> refusal(Change change, @Nullable Seat seat) {
         List<Seat> seats = latest().config().seats();
         String name = change.name();
