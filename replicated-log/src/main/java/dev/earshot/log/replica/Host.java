@@ -35,6 +35,7 @@ public final class Host {
     private static final long LINGER = 4_000_000;
 
     private static final int FEW_LOGS = 10;
+    private static final String DEAF = " is up, but does not hear this member or waits for its disk";
     private static final List<Message> ABSENT = List.of(new Message.Absent());
 
     final String name;
@@ -170,7 +171,7 @@ public final class Host {
 
     private void changed(Contact contact, boolean reachable) {
         if (contact.reachable != reachable && contact.seats > 0) {
-            ports.inform(contact.name + (reachable ? " is reachable" : " is unreachable"));
+            ports.inform(contact.name + (reachable ? " is reachable" : hears(contact) ? DEAF : " is unreachable"));
         }
         contact.reachable = reachable;
         contact.urgent |= reachable;

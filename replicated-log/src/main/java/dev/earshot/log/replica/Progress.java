@@ -29,6 +29,7 @@ final class Progress {
     long floor;
 
     private long slotAtTick;
+    private boolean isQuorate = true;
 
     /** The version of the membership that the peers follow. */
     private int seated = -1;
@@ -112,13 +113,44 @@ final class Progress {
     private void describe(Membership.Era latest) {
         if (!latest.config().equals(described)) {
             described = latest.config();
-            String standing = described.seat(host.name) == null
-                    ? "; " + host.name + " is no member"
-                    : latest.process(host.name, host.disk) < 0 ? "; " + host.name + " learns, and does not vote" : "";
             host.inform(
                     log,
-                    described.leader() + " leads the voters "
-                            + latest.voters().stream().map(Seat::name).sorted().toList() + standing);
+                    "at index " + state.index + ", " + described.leader() + " leads the voters "
+                            + names(Seat.Role.VOTER, latest) + joining(latest) + standing(latest));
+        }
+    }
+
+    private static List<String> names(Seat.Role role, Membership.Era era) {
+        return era.config().seats().stream()
+                .filter(seat -> seat.role() == role)
+                .map(Seat::name)
+                .sorted()
+                .toList();
+    }
+
+    private static String joining(Membership.Era era) {
+        List<String> names = names(Seat.Role.JOINING, era);
+        return names.isEmpty() ? "" : ", and " + names + " will vote after catching up";
+    }
+
+    private String standing(Membership.Era era) {
+        Seat own = era.config().seat(host.name);
+        if (own == null) {
+            return "; " + host.name + " is no member";
+        }
+        if (own.role() == Seat.Role.LEARNER) {
+            return "; " + host.name + " learns, and does not vote";
+        }
+        return own.role() == Seat.Role.VOTER && !election.isSelf(own)
+                ? "; this " + host.name + " has a new disk, and votes again after catching up"
+                : "";
+    }
+
+    private void tellOfQuorum() {
+        if (isQuorate != election.isQuorate()) {
+            isQuorate = !isQuorate;
+            host.inform(
+                    log, isQuorate ? "reaches a majority of the voters again" : "reaches no majority of the voters");
         }
     }
 
@@ -167,6 +199,7 @@ final class Progress {
      * waits for something and misses the leader asks all. Says whether to go on.
      */
     boolean compare(boolean waits) {
+        tellOfQuorum();
         Seat driver = state.membership.driver();
         boolean leads = election.isSelf(driver);
         boolean isAble = election.isAble(driver);

@@ -39,6 +39,7 @@ class HostTest {
     private record Sent(String to, Message message) {}
 
     private final List<Sent> sent = new ArrayList<>();
+    private final List<String> lines = new ArrayList<>();
     private final ArrayDeque<Runnable> syncs = new ArrayDeque<>();
     private final Host host = new Host(
             "p2",
@@ -111,6 +112,27 @@ class HostTest {
 
         relay(6, 1 << 16);
         assertThat(proposals()).containsExactly(1, 1, 3, 1);
+    }
+
+    @Test
+    void the_operator_is_told_of_a_new_disk_and_of_a_majority_that_goes_and_returns() {
+        Seat lost = new Seat("p2", "p2:1", DISK + 1, Seat.Role.VOTER);
+        Seat joining = new Seat("p3", "p3:1", 0, Seat.Role.JOINING);
+        receive("p0", 0, new Message.Genesis(new Config(List.of(voter("p0"), voter("p1"), lost, joining), "p0", 0)));
+        for (; now < 2 * SETTINGS.timeout(); now += SETTINGS.retry()) {
+            receive("p0", 0, new Message.Status(true, false));
+        }
+        now += SETTINGS.retry();
+        receive("p1", 0, new Message.Status(true, false));
+
+        assertThat(lines)
+                .containsSubsequence(
+                        "log a: at index 0, p0 leads the voters [p0, p1, p2], and [p3] will vote after catching up;"
+                                + " this p2 has a new disk, and votes again after catching up",
+                        "p1 is unreachable",
+                        "log a: reaches no majority of the voters",
+                        "p1 is reachable",
+                        "log a: reaches a majority of the voters again");
     }
 
     @Test
@@ -190,6 +212,11 @@ class HostTest {
         @Override
         public void background(Runnable work, Runnable then) {
             throw new AssertionError("no snapshot is due");
+        }
+
+        @Override
+        public void inform(String line) {
+            lines.add(line);
         }
 
         @Override
