@@ -4,11 +4,14 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.log.LogClient;
+import dev.earshot.log.LogException;
+import dev.earshot.log.LogStatus;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.wire.Endpoint;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -38,9 +41,24 @@ final class MembersCommand extends GroupQuestion {
     @Override
     Answer ask(GroupConfig group, LogClient client) {
         if (change != null) {
-            change(group, client, change).join();
+            try {
+                change(group, client, change).join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof LogException refusal && refusal.reason() == LogException.Reason.REFUSED
+                        ? new InputException(
+                                refusal.getMessage() + down(client.status().join()), refusal)
+                        : e;
+            }
         }
         return LogStatusCommand.describe(client.status().join(), Exit.HOLDS);
+    }
+
+    private static String down(LogStatus status) {
+        List<String> down = status.members().stream()
+                .filter(member -> !member.reachable())
+                .map(LogStatus.Member::name)
+                .toList();
+        return down.isEmpty() ? "" : " (down: " + String.join(", ", down) + ")";
     }
 
     private CompletableFuture<Void> change(GroupConfig group, LogClient client, String change) {

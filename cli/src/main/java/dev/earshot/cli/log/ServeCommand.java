@@ -22,6 +22,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -102,7 +104,7 @@ final class ServeCommand implements Command {
                 Interruption.serve(
                         () -> {
                             leave(host, server);
-                            console.err().println(member + " has left");
+                            console.err().println(member + " has stopped");
                         },
                         log.stopped());
             }
@@ -119,7 +121,8 @@ final class ServeCommand implements Command {
     }
 
     private LogHost.Builder builder(Console console, GroupConfig group) {
-        LogHost.Builder builder = LogHost.builder().notices(console.err()::println);
+        LogHost.Builder builder = LogHost.builder()
+                .notices(line -> console.err().println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line));
         if (group.code().protocol().isPresent()) {
             builder.protocol(
                     file.protocol(console, group, group.code().protocol().get()));
