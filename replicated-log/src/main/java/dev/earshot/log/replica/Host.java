@@ -19,11 +19,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +51,7 @@ public final class Host {
     final long boot;
 
     final Tail.Pool tails = new Tail.Pool();
+    final Pacer pacer = new Pacer();
 
     private final Map<String, Replica> replicas = new LinkedHashMap<>();
     private final Set<String> closed = new HashSet<>();
@@ -59,10 +60,9 @@ public final class Host {
     private final ArrayDeque<Replica> dirty = new ArrayDeque<>();
     private final List<Replica> awake = new ArrayList<>();
     private final List<Replica> waitingForDisk = new ArrayList<>();
-    private final Set<Replica> paced = new LinkedHashSet<>();
+    private final Consumer<Replica> scheduler = this::schedule;
 
     private long now;
-    private long pacedUntil;
     private long nextTick;
     private boolean lingers;
     private long lingersUntil;
@@ -191,10 +191,7 @@ public final class Host {
         if (now - nextTick >= 0) {
             tick();
         }
-        if (!paced.isEmpty() && now - pacedUntil >= 0) {
-            paced.forEach(this::schedule);
-            paced.clear();
-        }
+        pacer.release(now, scheduler);
         // a replica that is scheduled again by its own step waits for the next, so that a step always ends
         for (int left = dirty.size(); left > 0; left--) {
             Replica replica = dirty.removeFirst();
@@ -214,8 +211,7 @@ public final class Host {
         if (!dirty.isEmpty()) {
             return now;
         }
-        long next = lingers && lingersUntil - nextTick < 0 ? lingersUntil : nextTick;
-        return !paced.isEmpty() && pacedUntil - next < 0 ? pacedUntil : next;
+        return pacer.deadline(now, lingers && lingersUntil - nextTick < 0 ? lingersUntil : nextTick);
     }
 
     /** A member that was paused has not listened, so it does not count that time as the silence of others. */
@@ -231,6 +227,7 @@ public final class Host {
 
     private void tick() {
         nextTick = now + settings.retry();
+        pacer.tick();
         for (Contact contact : contacts) {
             if (contact.reachable && !hears(contact)) {
                 changed(contact, false);
@@ -331,12 +328,6 @@ public final class Host {
             replica.isAwake = true;
             awake.add(replica);
         }
-    }
-
-    /** Gives the replica a step at this time, or earlier. */
-    void scheduleAt(Replica replica, long time) {
-        pacedUntil = paced.isEmpty() || time - pacedUntil < 0 ? time : pacedUntil;
-        paced.add(replica);
     }
 
     void schedule(Replica replica) {

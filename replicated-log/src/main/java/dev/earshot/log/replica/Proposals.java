@@ -57,13 +57,20 @@ final class Proposals {
         seated.add(part);
     }
 
-    /** Whether the next batch is small, and the last one so recent that its decision is worth waiting for. */
-    boolean isFilling() {
-        return bytes < SMALL && host.now() - dueAt < 0;
-    }
-
-    long dueAt() {
-        return dueAt;
+    /**
+     * Whether the next batch has to wait. The replica then gets a step when it is worth asking again.
+     *
+     * @param isPipelined whether enough slots are in flight that a decision is worth waiting for
+     */
+    boolean waits(Replica replica, boolean isPipelined) {
+        if (bytes >= SMALL) {
+            return !host.pacer.admits(replica);
+        }
+        boolean fills = isPipelined && host.now() - dueAt < 0;
+        if (fills) {
+            host.pacer.fillUntil(replica, dueAt);
+        }
+        return fills;
     }
 
     /** The next batch, which is empty if nothing waits. */

@@ -41,7 +41,9 @@ final class Window {
         boolean isDriven;
         int timeouts;
         long dueAt;
-        long transit;
+
+        /** Of this member's proposal. */
+        long weight;
 
         Open(long number) {
             this.number = number;
@@ -254,6 +256,8 @@ final class Window {
 
     /** One more slot was applied, so one more can run. */
     void advanced() {
+        Open applied = find(state.slot);
+        host.pacer.decided(applied == null ? 0 : applied.weight);
         ring[(int) (state.slot % KEPT)] = null;
         if (!recovered.isEmpty()) {
             recovered.remove(state.slot);
@@ -282,8 +286,7 @@ final class Window {
         long last = Math.max(through, touched);
         for (long number = state.slot + 1; canRun(number) && (number <= last || !proposals.isEmpty()); number++) {
             int self = state.membership.at(number).process(host.name, host.disk);
-            if (number > last && number > state.slot + UNPACED && proposals.isFilling()) {
-                host.scheduleAt(replica, proposals.dueAt());
+            if (number > last && proposals.waits(replica, number > state.slot + UNPACED)) {
                 return;
             }
             if (self >= 0) {
@@ -299,8 +302,8 @@ final class Window {
         }
         if (process == null && mayPropose) {
             Batch value = proposals.take();
-            // a repeat must not add to the load of a link or disk that is still busy with the first copy
-            open.transit = host.settings.timeout() / Limits.COMMAND * value.weight();
+            open.weight = value.weight();
+            host.pacer.proposed(open.weight);
             begin(open).propose(value, host.takeover, open.number <= forgettableThrough);
         } else if (process == null) {
             process = begin(open);
@@ -315,7 +318,9 @@ final class Window {
             return;
         }
         open.isDriven = true;
-        open.dueAt = host.now() + open.transit + (host.settings.retry() << Math.min(open.timeouts, LONGEST_BACKOFF));
+        // a repeat must not add to the load of a link or disk that is still busy with the first copy
+        long transit = host.settings.timeout() / Limits.COMMAND * open.weight;
+        open.dueAt = host.now() + transit + (host.settings.retry() << Math.min(open.timeouts, LONGEST_BACKOFF));
         if (open.isDecided()) {
             host.schedule(replica);
         }

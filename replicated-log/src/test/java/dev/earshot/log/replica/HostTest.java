@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Config;
+import dev.earshot.log.data.Limits;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Frame;
 import dev.earshot.log.message.Message;
@@ -15,7 +16,9 @@ import dev.earshot.log.ports.Ports;
 import dev.earshot.log.ports.Settings;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.DiskStore;
+import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.SimulatedVolume;
+import dev.earshot.log.store.Store;
 import dev.earshot.runtime.identity.Identity;
 import java.io.InputStream;
 import java.util.ArrayDeque;
@@ -41,14 +44,8 @@ class HostTest {
     private final List<Sent> sent = new ArrayList<>();
     private final List<String> lines = new ArrayList<>();
     private final ArrayDeque<Runnable> syncs = new ArrayDeque<>();
-    private final Host host = new Host(
-            "p2",
-            new TreeMap<>(Map.of("p0", "p0:1", "p1", "p1:1", "p2", "p2:1")),
-            SETTINGS,
-            PROTOCOL,
-            DiskStore.open(new SimulatedVolume(1), "p2", IDENTITY, () -> DISK, syncs::add, () -> {}, 16 << 10),
-            new Script(),
-            null);
+    private final Host host =
+            host(DiskStore.open(new SimulatedVolume(1), "p2", IDENTITY, () -> DISK, syncs::add, () -> {}, 16 << 10));
     private final Replica replica = host.open("a", new Stateless());
     private long now;
 
@@ -115,6 +112,30 @@ class HostTest {
     }
 
     @Test
+    void large_batches_of_many_logs_take_turns_even_if_none_is_decided() {
+        byte[][] commands = {new byte[Limits.COMMAND]};
+        Host leader = host(new MemoryStore(DISK));
+        List<Packet> geneses = new ArrayList<>();
+        for (int log = 0; log < 20; log++) {
+            leader.open("log" + log, new Stateless());
+            Message genesis = new Message.Genesis(new Config(GENESIS.seats(), "p2", 0));
+            geneses.add(new Packet("log" + log, 1, 0, 0, 0, 0, List.of(genesis)));
+        }
+        leader.receive("p0", new Frame(DISK, 1, true, geneses));
+        leader.replicas().forEach(log -> log.relay(Chunk.of(1, 0, 1, 0, Chunk.Kind.COMMAND, commands), answers -> {}));
+
+        List<Integer> proposed = new ArrayList<>();
+        for (; now < 3 * SETTINGS.retry(); now += SETTINGS.retry()) {
+            do {
+                leader.step();
+            } while (leader.deadline() <= now);
+            proposed.add(proposals().size());
+        }
+
+        assertThat(proposed).containsExactly(16, 18, 20);
+    }
+
+    @Test
     void the_operator_is_told_of_a_new_disk_and_of_a_majority_that_goes_and_returns() {
         Seat lost = new Seat("p2", "p2:1", DISK + 1, Seat.Role.VOTER);
         Seat joining = new Seat("p3", "p3:1", 0, Seat.Role.JOINING);
@@ -142,6 +163,11 @@ class HostTest {
         assertThat(replica.stopped()).isEqualTo("the log a is closed");
         assertThat(host.replicas()).isEmpty();
         assertThatIllegalStateException().isThrownBy(() -> host.open("a", new Stateless()));
+    }
+
+    private Host host(Store store) {
+        TreeMap<String, String> founders = new TreeMap<>(Map.of("p0", "p0:1", "p1", "p1:1", "p2", "p2:1"));
+        return new Host("p2", founders, SETTINGS, PROTOCOL, store, new Script(), null);
     }
 
     private static Seat voter(String name) {
