@@ -37,6 +37,8 @@ open module dev.earshot.runtime {
     exports dev.earshot.runtime.core;
     exports dev.earshot.runtime.faults;
     exports dev.earshot.runtime.journal;
+    exports dev.earshot.runtime.latency to
+            dev.earshot.cli;
     exports dev.earshot.runtime.member;
     exports dev.earshot.runtime.metrics;
     exports dev.earshot.runtime.monitor;
