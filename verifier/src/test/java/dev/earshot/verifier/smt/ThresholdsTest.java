@@ -62,7 +62,7 @@ class ThresholdsTest {
     @ParameterizedTest
     @EnumSource
     void nor_does_any_tier_on_more_seeds(Tier tier) {
-        assertSharp(tier, 1000L * (tier.ordinal() + 1), tier == Tier.QUORUMS ? 100 : 25);
+        assertSharp(tier, 1000L * (tier.ordinal() + 1), tier == Tier.QUORUMS || tier == Tier.SIDES ? 100 : 25);
     }
 
     /** The seeds are among those of the short test. */
