@@ -92,6 +92,23 @@ class LogCommandTest {
                 .contains("\"log-status\"", "\"commit\"", "\"applied\"", "\"lag\"");
     }
 
+    /** A learner that never started is down from the first moment, so no timeout has to pass. */
+    @Test
+    @Tag("slow")
+    void a_refused_change_names_the_members_that_are_down() throws IOException {
+        List<String> lines = new ArrayList<>(Files.readAllLines(Loopback.write(folder, 3, "")));
+        lines.subList(lines.indexOf("]") - 2, lines.indexOf("]")).clear();
+        join(GroupConfig.read(Files.write(folder.resolve("one.conf"), lines)), "p0");
+        String members = "members group.conf --patience 2m ";
+        String refusal = "p0 is the last voter; add another first";
+
+        refused(members + "remove p0", refusal);
+        assertThat(log(members + "learner p1").exit()).isZero();
+        assertThat(log(members + "learner p2").out())
+                .containsPattern("\nRESULT answered=true leader=p0 commit=\\d+ members=3 up=1\n");
+        refused(members + "remove p0", refusal + " (down: p1, p2)");
+    }
+
     private void join(GroupConfig group, String name) {
         LogHost host = LogHost.builder().inMemory().notices(line -> {}).join(group, name);
         running.add(host);
