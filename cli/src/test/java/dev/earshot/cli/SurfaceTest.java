@@ -2,8 +2,11 @@ package dev.earshot.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.cli.log.kv.KeyValueStore;
 import dev.earshot.cli.project.FixtureRepository;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.log.LogHost;
+import dev.earshot.log.Read;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
@@ -158,6 +161,10 @@ class SurfaceTest {
             }
         }
 
+        both("sample ECHO --n 2 --rounds 20 -P flip=0 --out sampled --shard 0/1");
+        both("simulate ECHO --n 2 -P flip=0 --synchronous --runs 3 --out simulated --shard 0/1");
+        both("experiment e.yaml --out sharded --shard 0/1");
+
         assertKept("running");
     }
 
@@ -204,6 +211,19 @@ class SurfaceTest {
             both("status group.conf");
         }
         both("journal journal");
+
+        Path logs = Loopback.write(Files.createDirectory(folder.resolve("log")), 1, "");
+        both("log status log/group.conf --patience 10ms");
+        both("log members log/group.conf --patience 10ms");
+        try (LogHost host = LogHost.builder().inMemory().notices(line -> {}).join(GroupConfig.read(logs), "p0")) {
+            // the log is founded once it answers
+            host.open(KeyValueStore.LOG, new KeyValueStore())
+                    .read(Read.LINEARIZABLE, any -> 0)
+                    .join();
+            both("log status log/group.conf --patience 2m");
+            both("log members log/group.conf --patience 2m");
+            both("log members log/group.conf --patience 2m lead p0");
+        }
 
         assertKept("groups");
     }
