@@ -4,6 +4,8 @@ import static dev.earshot.cli.Sharding.ran;
 import static dev.earshot.cli.Sharding.rewrite;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files of the format earshot-shard/1, written by Earshot 0.2.0, merge as they did there. They are never edited. */
+/** Files of the format earshot-shard/1, written by releases, merge as they did there. They are never edited. */
 class FrozenShardsTest {
     private static final Path RELEASE = Repository.root().resolve("cli/src/test/resources/releases/0.2.0");
     private static final Path OF_ANOTHER_BUILD = Repository.root().resolve("cli/src/test/golden/shard-1");
@@ -32,9 +34,13 @@ class FrozenShardsTest {
 
     /** Copies the shards of a study to the folder o, and their classes. */
     private List<Path> copy(String study) throws IOException {
+        return copy(RELEASE.resolve("shards").resolve(study));
+    }
+
+    private List<Path> copy(Path study) throws IOException {
         Files.copy(RELEASE.resolve("classes.jar"), folder.resolve("classes.jar"));
         Path into = Files.createDirectories(folder.resolve("o/shards"));
-        try (Stream<Path> files = Files.list(RELEASE.resolve("shards").resolve(study))) {
+        try (Stream<Path> files = Files.list(study)) {
             List<Path> shards = files.filter(file -> file.toString().endsWith(".shard"))
                     .sorted()
                     .toList();
@@ -58,7 +64,10 @@ class FrozenShardsTest {
     }
 
     private void assertAsReleased(String study, Ran merged) throws IOException {
-        Path frozen = RELEASE.resolve("shards").resolve(study);
+        assertAsReleased(RELEASE.resolve("shards").resolve(study), merged);
+    }
+
+    private void assertAsReleased(Path frozen, Ran merged) throws IOException {
         String result = Files.readString(frozen.resolve("result.txt")).strip();
 
         assertThat(merged.out().lines().reduce("", (first, second) -> second).split(" "))
@@ -79,6 +88,27 @@ class FrozenShardsTest {
 
         assertAsReleased(study, merged);
         assertThat(merged.err()).startsWith(NOTE);
+    }
+
+    /** The simulated run is made again from its number. Of the one in real time, the shard has the only trace. */
+    @ParameterizedTest
+    @CsvSource({
+        "failing, o, simulate-MajorityVote-agreement.itf.json",
+        "trace, target/earshot, experiment-MajorityVote-irrevocability.itf.json"
+    })
+    void they_merge_to_the_counterexample_that_their_release_gave(String study, String place, String trace)
+            throws IOException {
+        Path frozen = RELEASE.resolveSibling("0.3.0/shards").resolve(study);
+        copy(frozen);
+
+        Ran merged = ran(folder, MERGE);
+
+        assertAsReleased(frozen, merged);
+        assertThat(states(folder.resolve(place).resolve(trace))).isEqualTo(states(frozen.resolve(trace)));
+    }
+
+    private static JsonNode states(Path trace) throws IOException {
+        return new ObjectMapper().readTree(trace.toFile()).required("states");
     }
 
     @Tag("slow")

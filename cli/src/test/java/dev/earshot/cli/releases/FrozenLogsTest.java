@@ -41,8 +41,8 @@ class FrozenLogsTest {
     Path folder;
 
     /** Unpacks the folders of a group, under the names that a local group gives them. */
-    private Path unpack(String group) throws IOException {
-        try (ZipFile zip = new ZipFile(Release.THIRD.file("logs.zip").toFile())) {
+    private Path unpack(Release release, String group) throws IOException {
+        try (ZipFile zip = new ZipFile(release.file("logs.zip").toFile())) {
             for (ZipEntry entry : zip.stream().toList()) {
                 if (entry.getName().startsWith(group + "/")) {
                     Path file = folder.resolve(entry.getName().replace("-log/", "/"));
@@ -79,7 +79,7 @@ class FrozenLogsTest {
                 .map(line -> line.replace("defgh", "defghdefgh"))
                 .toList();
 
-        assertThat(lines(Release.THIRD.compiled(), "LocalLog", unpack("thirds")))
+        assertThat(lines(Release.THIRD.compiled(), "LocalLog", unpack(Release.THIRD, "thirds")))
                 .isEqualTo(twice)
                 .isNotEqualTo(released("LocalLog"));
     }
@@ -91,13 +91,19 @@ class FrozenLogsTest {
                 .isEqualTo(released("DeployedLog"));
     }
 
+    @Test
+    void folders_of_a_crash_under_load_have_each_acknowledged_command_once_and_in_order() throws Exception {
+        assertThat(lines(Release.FOURTH.file("classes.jar"), "Load", unpack(Release.FOURTH, "load")))
+                .isEqualTo(Files.readAllLines(Release.FOURTH.file("sources/library/Load.txt")));
+    }
+
     /** p0 was removed, p1 was stopped before the last two writes, and the others were killed. */
     @Test
     void the_folders_of_a_key_value_store_have_its_keys_deadlines_and_members() throws IOException {
         LogHost.Builder builder = LogHost.builder()
                 .patience(Duration.ofMinutes(2))
                 .notices(line -> {})
-                .directory(unpack("kv"));
+                .directory(unpack(Release.THIRD, "kv"));
         try (LocalGroup group = builder.local(4)) {
             List<KeyValueStore> stores =
                     List.of(new KeyValueStore(), new KeyValueStore(), new KeyValueStore(), new KeyValueStore());

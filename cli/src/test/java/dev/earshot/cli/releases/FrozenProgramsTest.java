@@ -31,13 +31,15 @@ class FrozenProgramsTest {
     Path folder;
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FOURTH")
     void a_program_on_the_library_compiles_and_returns_what_it_did(Release release) throws Exception {
         assertReturnsWhatItDid(release, release.compiled());
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"FIRST", "FOURTH"})
     void class_files_run_without_being_compiled_again(Release release) throws Exception {
         assertReturnsWhatItDid(release, release.file("classes.jar"));
     }
@@ -51,6 +53,20 @@ class FrozenProgramsTest {
         }
     }
 
+    @Tag("slow")
+    @Test
+    void a_program_that_picks_a_tier_and_takes_early_advice_returns_what_it_did() throws Exception {
+        for (Path classes : List.of(Release.FOURTH.file("classes.jar"), Release.FOURTH.compiled())) {
+            try (URLClassLoader loader = Release.loader(classes)) {
+                Callable<?> program = (Callable<?>)
+                        loader.loadClass("library.Advised").getConstructor().newInstance();
+
+                assertThat(program.call())
+                        .isEqualTo(Files.readAllLines(Release.FOURTH.file("sources/library/Advised.txt")));
+            }
+        }
+    }
+
     private static void assertReturnsWhatItDid(Release release, Path classes) throws Exception {
         try (URLClassLoader loader = Release.loader(classes)) {
             Callable<?> program = (Callable<?>)
@@ -61,7 +77,7 @@ class FrozenProgramsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FOURTH")
     void a_compiled_timeout_policy_runs_in_an_experiment(Release release) {
         Answered ran = Answered.in(
                 folder,

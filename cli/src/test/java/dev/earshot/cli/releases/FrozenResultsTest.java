@@ -14,10 +14,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +28,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class FrozenResultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The schemas of 0.3.0 allow what those of 0.2.0 do. */
+    private static final Set<Release> WITH_SCHEMAS = EnumSet.complementOf(EnumSet.of(Release.FOURTH));
 
     @TempDir
     Path folder;
@@ -41,7 +47,7 @@ class FrozenResultsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FOURTH")
     void an_experiment_folder_compares_with_itself_and_with_a_new_one(Release release) {
         experiment("new", 6);
 
@@ -54,7 +60,7 @@ class FrozenResultsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FOURTH")
     void the_compared_figures_are_those_of_the_stored_summary(Release release) throws IOException {
         JsonNode cell =
                 JSON.readTree(release.file("experiment/summary.json").toFile()).at("/experiment/cells/1");
@@ -85,7 +91,9 @@ class FrozenResultsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"FIRST", "FOURTH"})
     void a_folder_is_continued_to_the_bytes_of_a_new_one(Release release) throws IOException {
         Path old = release.copy("experiment", folder);
 
@@ -130,7 +138,7 @@ class FrozenResultsTest {
         experiment("new", 100);
         JsonNode summary = JSON.readTree(folder.resolve("new/summary.json").toFile());
 
-        for (Release release : Release.values()) {
+        for (Release release : WITH_SCHEMAS) {
             assertThat(problems(opened(release.file("experiment.schema.json")), summary))
                     .isEmpty();
         }
@@ -153,12 +161,38 @@ class FrozenResultsTest {
 
         assertThat(report.at("/reports/0/validationCases").asInt())
                 .isEqualTo(report.at("/reports/0/validation/random").asInt(-1));
-        for (Release release : Release.values()) {
+        for (Release release : WITH_SCHEMAS) {
             JsonNode stored = JSON.readTree(release.file("report.json").toFile());
             assertThat(members(report.at("/reports/0"))).containsAll(members(stored.at("/reports/0")));
             assertThat(problems(opened(release.file("report.schema.json")), report))
                     .isEmpty();
         }
+    }
+
+    @Tag("slow")
+    @Test
+    void the_report_of_an_open_claim_has_all_the_fields_that_it_had() throws IOException {
+        JsonNode stored = JSON.readTree(Release.FOURTH.file("report.json").toFile());
+
+        Answered ran = Answered.in(
+                folder,
+                "verify",
+                "library.Levels",
+                "-P",
+                "f=1",
+                "--claim",
+                "never fired",
+                "--cases",
+                10,
+                "--format",
+                "json",
+                "--classpath",
+                Release.FOURTH.file("classes.jar"));
+
+        assertThat(fields(JSON.readTree(ran.out())))
+                .contains(".reports[].claims[].verdict.diagnosis.paste[] STRING")
+                .containsAll(fields(stored));
+        assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
     }
 
     @Test
@@ -173,6 +207,18 @@ class FrozenResultsTest {
         Set<String> names = new TreeSet<>();
         object.fieldNames().forEachRemaining(names::add);
         return names;
+    }
+
+    /** The path and the type of each value. */
+    private static Set<String> fields(JsonNode node) {
+        Set<String> found = new TreeSet<>(Set.of(" " + node.getNodeType()));
+        if (node.isArray()) {
+            node.forEach(element -> fields(element).forEach(inner -> found.add("[]" + inner)));
+        }
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            fields(field.getValue()).forEach(inner -> found.add("." + field.getKey() + inner));
+        }
+        return found;
     }
 
     private static JsonNode opened(Path schema) throws IOException {

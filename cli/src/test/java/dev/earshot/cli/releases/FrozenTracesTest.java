@@ -50,7 +50,8 @@ class FrozenTracesTest {
         "SECOND, explore-AlteredVote-agreement, 1",
         "THIRD, verify-MajorityVote-agreement, 1",
         "THIRD, simulate-LastVoting, 0",
-        "THIRD, tagged-LastVoting, 0"
+        "THIRD, tagged-LastVoting, 0",
+        "FOURTH, verify-Levels-never-fired, 2"
     })
     void other_traces_replay_without_a_migration(Release release, String name, int exit) throws IOException {
         Answered ran = Answered.in(

@@ -20,7 +20,8 @@ import javax.tools.ToolProvider;
 enum Release {
     FIRST("8e09b3b"),
     SECOND("20329b77"),
-    THIRD("0.2.0");
+    THIRD("0.2.0"),
+    FOURTH("0.3.0");
 
     private static final Map<Release, Path> COMPILED = new ConcurrentHashMap<>();
 
