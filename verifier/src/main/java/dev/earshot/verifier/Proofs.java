@@ -7,13 +7,13 @@ import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.counterexample.Execution;
 import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Remainder;
 import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.Screening;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Bounds;
@@ -33,15 +33,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The tasks that decide obligations: a search of small groups for all with the same premises, and then for each a proof
- * for all n, an executed counterexample to induction, or neither.
+ * The tasks that decide obligations. After the {@link Screening} each has a proof for all n, an executed counterexample
+ * to induction, or neither.
  *
  * @param <P> the processes
  */
@@ -57,12 +58,11 @@ final class Proofs<P extends RoundProcess<?, ?>> {
     private final String className;
     private final BiConsumer<Obligation, ObligationReport> told;
     private final Remainder remainder;
-
-    /** By their premises, the obligations that are searched in small groups. */
-    private final Map<List<Labelled>, List<Obligation>> alike = new LinkedHashMap<>();
-
-    private final Memo<List<Labelled>, List<SmallGroups>> searched;
+    private final Screening screening;
     private final Memo<Map.Entry<Obligation, Patience>, Results.Entry<Results.Proof>> entries;
+
+    /** The obligations whose decision lacks the search of small groups, so that it is neither final nor stored. */
+    private final Map<Obligation, Patience> provisional = new ConcurrentHashMap<>();
 
     /**
      * What became of an obligation.
@@ -111,54 +111,14 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         this.className = className;
         this.told = told;
         this.remainder = new Remainder(session, scheduler.workers());
-        for (Obligation obligation : obligations) {
-            premises(obligation)
-                    .ifPresent(premises -> alike.computeIfAbsent(premises, any -> new ArrayList<>())
-                            .add(obligation));
-        }
-        this.searched = new Memo<>(
-                premises -> prover.searched(sequents(premises), session.groups().least()));
+        this.screening =
+                new Screening(prover, scheduler, obligations, session.groups().least());
         this.entries = new Memo<>(asked -> results.ofProof(asked.getKey(), options.proving(), asked.getValue()));
-    }
-
-    private static Optional<List<Labelled>> premises(Obligation obligation) {
-        return obligation.alternatives().size() == 1
-                ? Optional.of(obligation.alternatives().get(0).hypotheses())
-                : Optional.empty();
-    }
-
-    private List<Sequent> sequents(List<Labelled> premises) {
-        return alike.get(premises).stream()
-                .map(each -> each.alternatives().get(0))
-                .toList();
-    }
-
-    private Optional<SmallGroups> small(Obligation obligation) {
-        return premises(obligation)
-                .map(premises -> searched.of(premises).get(alike.get(premises).indexOf(obligation)));
     }
 
     /** By obligation, the fewest processes in a counterexample, which may be no state that the code can be in. */
     Map<Obligation, Integer> refuted() {
-        return refuted(any -> true);
-    }
-
-    /** Searches all obligations that have the premises of a wanted one, so that it finds the same whichever that is. */
-    private Map<Obligation, Integer> refuted(Predicate<Obligation> wanted) {
-        Map<List<Obligation>, Future<?>> tasks = new LinkedHashMap<>();
-        for (List<Obligation> group : alike.values()) {
-            if (group.stream().anyMatch(wanted)) {
-                Obligation last = group.get(group.size() - 1);
-                tasks.put(group, scheduler.first("small groups: " + last.name(), () -> small(last)));
-            }
-        }
-        Map<Obligation, Integer> refuted = new LinkedHashMap<>();
-        tasks.forEach((group, task) -> {
-            Workers.result(task);
-            group.forEach(
-                    each -> small(each).flatMap(SmallGroups::refuted).ifPresent(found -> refuted.put(each, found.n())));
-        });
-        return refuted;
+        return screening.refuted(any -> true);
     }
 
     /** The claims that are proved without those that fail. */
@@ -167,14 +127,31 @@ final class Proofs<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * Decides the obligations as if no run broke a claim; empty, and no proof is tried, if a small group refutes one.
+     * Decides the obligations as if no run broke a claim; empty if a small group refutes one.
      *
-     * @param whenQueued runs once no further task is needed
+     * @param whenQueued runs once no further proof is needed
+     * @param ifProved is given the decisions if all are proved, before the last small groups are searched
      */
-    Optional<Map<Obligation, Decision>> attempt(Runnable whenQueued) {
-        return refuted(each -> stored(each, Patience.WHOLE).isEmpty()).isEmpty()
-                ? Optional.of(decide(Patience.WHOLE, any -> Optional.empty(), whenQueued))
-                : Optional.empty();
+    Optional<Map<Obligation, Decision>> attempt(Runnable whenQueued, Consumer<Map<Obligation, Decision>> ifProved) {
+        Set<Obligation> fresh = obligations.stream()
+                .filter(each -> stored(each, Patience.WHOLE).isEmpty())
+                .collect(Collectors.toSet());
+        if (!screening.passes(fresh::contains)) {
+            return Optional.empty();
+        }
+        Map<Obligation, Decision> decided = decide(Patience.WHOLE, any -> Optional.empty(), whenQueued);
+        if (decided.values().stream().allMatch(Decision::isProved)) {
+            ifProved.accept(decided);
+        }
+        if (!screening.refuted(fresh::contains).isEmpty()) {
+            return Optional.empty();
+        }
+        provisional.forEach((obligation, patience) -> {
+            long start =
+                    System.nanoTime() - decided.get(obligation).report().time().toNanos();
+            decided.put(obligation, prove(obligation, patience, true, start));
+        });
+        return Optional.of(decided);
     }
 
     /** Decides the obligations, and passes over those that these refuted claims make needless. */
@@ -243,7 +220,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
     }
 
     private Decision decide(Obligation obligation, Patience patience, Optional<String> needless) {
-        long start = System.nanoTime();
+        long start = System.nanoTime() - screening.nanos(obligation);
         if (obligation.alternatives().isEmpty()) {
             ObligationReport report = report(obligation, unknown(unread(obligation)), 0, start, false);
             return new Decision(report, Optional.empty(), Optional.empty(), false);
@@ -260,6 +237,16 @@ final class Proofs<P extends RoundProcess<?, ?>> {
                     report(obligation, proved, proof.get().effort(), start, true),
                     Optional.of(obligation.alternatives().get(proof.get().alternative())),
                     Optional.empty(),
+                    false);
+        }
+        Optional<Outcome.Proved> unchecked = screening.unchecked(obligation);
+        if (unchecked.isPresent()) {
+            provisional.put(obligation, patience);
+            Outcome outcome = unchecked.get();
+            return new Decision(
+                    report(obligation, verdictIfPossible(obligation, outcome), outcome.effort(), start, false),
+                    Optional.of(obligation.alternatives().get(0)),
+                    Optional.of(outcome),
                     false);
         }
         return options.quick()
@@ -290,7 +277,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
 
     /** Tries no proof, and shows a small counterexample if there is one. */
     private Decision passOver(Obligation obligation, String why, boolean isNeedless, long start) {
-        Optional<SmallGroups> small = small(obligation);
+        Optional<SmallGroups> small = screening.small(obligation);
         Optional<Outcome.Refuted> refuted = small.flatMap(SmallGroups::refuted);
         Verdict verdict = refuted.map(found -> executed(obligation, found.structure()))
                 .orElseGet(() -> new Verdict.Unknown(
@@ -303,14 +290,14 @@ final class Proofs<P extends RoundProcess<?, ?>> {
     }
 
     private Decision prove(Obligation obligation, Patience patience, boolean isPure, long start) {
-        Optional<SmallGroups> small = small(obligation);
-        Optional<Results.Entry<Unproved>> attempts = premises(obligation)
-                .filter(any -> isPure && small.orElseThrow().refuted().isEmpty())
-                .map(premises -> results.of(
+        Optional<SmallGroups> small = screening.small(obligation);
+        Optional<Results.Entry<Unproved>> attempts = small.filter(
+                        it -> isPure && it.refuted().isEmpty())
+                .map(any -> results.of(
                         Unproved.class,
                         () -> List.of(
                                 obligation.alternatives(),
-                                sequents(premises).stream().map(Sequent::goal).toList(),
+                                screening.searchedWith(obligation),
                                 options.proving(),
                                 patience)));
         Optional<Unproved> before =
@@ -319,9 +306,13 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         Sequent shown = null;
         long effort = 0;
         for (Sequent sequent : obligation.alternatives()) {
-            outcome = before.isPresent()
-                    ? before.get().outcome()
-                    : small.isPresent() ? session.prove(small.get(), patience) : session.prove(sequent);
+            if (before.isPresent()) {
+                outcome = before.get().outcome();
+            } else if (small.isEmpty()) {
+                outcome = session.prove(sequent);
+            } else {
+                outcome = isPure ? screening.prove(obligation, patience) : session.prove(small.get(), patience);
+            }
             effort += outcome.effort();
             if (outcome instanceof Outcome.Proved && isOfNoGroup(obligation, sequent)) {
                 outcome = null;
@@ -330,18 +321,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
                 break;
             }
         }
-        Verdict verdict = verdict(obligation, outcome);
-        if (verdict instanceof Verdict.Proved) {
-            verdict = switch (session.possibility(obligation)) {
-                case SEEN -> verdict;
-                case NONE ->
-                    new Verdict.Vacuous(
-                            "the premises contradict each other for every n, which was proved, so a proof says nothing");
-                case NOT_KNOWN ->
-                    unknown("there is a proof, but no group was found that satisfies its premises, " + searched()
-                            + ", so it may say nothing");
-            };
-        }
+        Verdict verdict = verdictIfPossible(obligation, outcome);
         if (session.isCancelled()) {
             verdict = verdict.isGood()
                     ? unknown("cancelled, perhaps before the premises were known to be possible")
@@ -384,6 +364,23 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         String type = where.file().replaceFirst("\\.[^.]*$", "");
         return new Place(
                 where.packageName().isEmpty() ? type : where.packageName() + "." + type, where.file(), where.line());
+    }
+
+    /** A proof counts only if its premises are known to be possible. */
+    private Verdict verdictIfPossible(Obligation obligation, Outcome outcome) {
+        Verdict verdict = verdict(obligation, outcome);
+        if (!(verdict instanceof Verdict.Proved)) {
+            return verdict;
+        }
+        return switch (session.possibility(obligation)) {
+            case SEEN -> verdict;
+            case NONE ->
+                new Verdict.Vacuous(
+                        "the premises contradict each other for every n, which was proved, so a proof says nothing");
+            case NOT_KNOWN ->
+                unknown("there is a proof, but no group was found that satisfies its premises, " + searched()
+                        + ", so it may say nothing");
+        };
     }
 
     private Verdict verdict(Obligation obligation, Outcome outcome) {

@@ -48,7 +48,7 @@ import org.jspecify.annotations.NullMarked;
  * The graph of the tasks that decide the claims of one protocol.
  *
  * <pre>
- * small groups → proofs ─┬─ all proved ───────────────────────────────────→ branches, runs, exploration ─→ verdicts
+ * proofs, small groups ──┬─ all proved ───────────────────────────────────→ branches, runs, exploration ─→ verdicts
  * first exploration ─────┴─ else: runs against claims → proofs that are left → advice → more runs ───────↗
  * </pre>
  *
@@ -80,6 +80,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
     private final Set<Object> reported = ConcurrentHashMap.newKeySet();
 
     private Optional<Advice> earlyAdvice = Optional.empty();
+    private boolean hasToldAll;
 
     /** The verdicts, the runs that they met, and what a reader should know besides. */
     record Verdicts(
@@ -145,7 +146,6 @@ final class Verification<P extends RoundProcess<?, ?>> {
         Guess guess = new Guess();
         Optional<Map<Obligation, Decision>> attempted = options.quick() ? Optional.empty() : guess.attempt(crossChecks);
         if (attempted.isPresent() && isProved(attempted.get(), each -> true)) {
-            tellAll(attempted.get());
             guess.isConfirmed = true;
             Side side = new Side(attempted.get(), true);
             return side.verdicts(guess.crossCheck());
@@ -215,10 +215,16 @@ final class Verification<P extends RoundProcess<?, ?>> {
             isAttempting = true;
             own.beforeLongAttempts(this::doubt);
             scheduler.atTheLatest(HEAD_START, exploring);
-            Optional<Map<Obligation, Decision>> decided = proofs.attempt(() -> {
-                scheduler.queue(exploring);
-                crossChecks.run();
-            });
+            Optional<Map<Obligation, Decision>> decided = proofs.attempt(
+                    () -> {
+                        scheduler.queue(exploring);
+                        crossChecks.run();
+                    },
+                    proved -> {
+                        // from here on a run against a claim contradicts a proof, and must not cancel it
+                        isAttempting = false;
+                        tellAll(proved);
+                    });
             isAttempting = false;
             return decided;
         }
@@ -349,7 +355,8 @@ final class Verification<P extends RoundProcess<?, ?>> {
     }
 
     private void tellAll(Map<Obligation, Decision> decided) {
-        if (!options.quick() && !scheduler.isCancelled()) {
+        if (!options.quick() && !scheduler.isCancelled() && !hasToldAll) {
+            hasToldAll = true;
             progress.allDecided(decided.values().stream().map(Decision::report).toList());
         }
     }

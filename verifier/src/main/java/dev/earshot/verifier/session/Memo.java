@@ -22,6 +22,11 @@ public final class Memo<K, V> {
         this.work = work;
     }
 
+    /** Whether the question has been asked. */
+    boolean has(K question) {
+        return known.containsKey(question);
+    }
+
     /** The answer to the question. */
     public V of(K question) {
         FutureTask<V> mine = new FutureTask<>(() -> work.apply(question));
