@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
 import dev.earshot.cli.verify.VerifyCommand;
 import dev.earshot.verifier.store.ProofStore;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ final class Rehearsal {
 
     /** Runs them in this process; see JEP 310. */
     public static void main(String[] args) {
+        unpackSolver();
         PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         Path here = Path.of("").toAbsolutePath();
         Console console =
@@ -28,5 +30,16 @@ final class Rehearsal {
         }
         Shell.run(console, "sample", "OneThirdRule", "--n", "3", "--rounds", "100");
         Shell.run(console, "run", "LastVoting", "--n", "3");
+    }
+
+    private static void unpackSolver() {
+        try {
+            UnpackedSolver.write(
+                    Path.of(System.getProperty("java.class.path")),
+                    UnpackedSolver.folder(System.getProperty("os.name"), System.getProperty("os.arch")));
+        } catch (IOException e) {
+            // a read-only installation does without
+            return;
+        }
     }
 }

@@ -87,11 +87,11 @@ class ArchiveTest {
         Path lib = prefix.resolve("lib/earshot");
         try (JarFile jar = new JarFile(lib.resolve("earshot-cli.jar").toFile());
                 Stream<Path> jars = Files.list(lib.resolve("lib"))) {
+            List<String> named = List.of(
+                    jar.getManifest().getMainAttributes().getValue("Class-Path").split(" "));
+            assertThat(named.get(0)).as("what the first start writes").matches("cds/z3-[0-9.]+jar");
             assertThat(jars.map(file -> lib.relativize(file).toString()))
-                    .containsExactlyInAnyOrder(jar.getManifest()
-                            .getMainAttributes()
-                            .getValue("Class-Path")
-                            .split(" "));
+                    .containsExactlyInAnyOrderElementsOf(named.subList(1, named.size()));
         }
     }
 
