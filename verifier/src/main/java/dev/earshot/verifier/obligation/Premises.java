@@ -36,6 +36,8 @@ public final class Premises {
     private final Map<Integer, Term> aliveSteps = new ConcurrentHashMap<>();
     private final Map<Integer, List<Labelled>> operators = new ConcurrentHashMap<>();
 
+    private final Map<Function, Boolean> spoken = new ConcurrentHashMap<>();
+
     /** The premises of an algorithm. */
     public Premises(TransitionSystem system) {
         this.system = system;
@@ -80,7 +82,7 @@ public final class Premises {
     List<Labelled> processes() {
         List<Labelled> premises = new ArrayList<>();
         premises.add(new Labelled("there are processes", Terms.ge(Terms.n(), Terms.integer(1))));
-        if (system.speaksOf(Function.NUMBER)) {
+        if (speaksOf(Function.NUMBER)) {
             premises.add(new Labelled("processes have different numbers", numbered));
         }
         return premises;
@@ -171,7 +173,7 @@ public final class Premises {
     public List<Labelled> stepping(int round) {
         List<Labelled> premises = receiving(round);
         premises.add(relationOf(round));
-        if (system.speaksOf(Vocabulary.ALIVE) || system.speaksOf(Vocabulary.ALIVE_AFTER)) {
+        if (speaksOf(Vocabulary.ALIVE) || speaksOf(Vocabulary.ALIVE_AFTER)) {
             Term step = aliveSteps.computeIfAbsent(round, it -> Vocabulary.aliveStep(relation(it)));
             premises.add(new Labelled("who stays alive", step));
         }
@@ -199,6 +201,10 @@ public final class Premises {
         all.add(initialState());
         all.addAll(given());
         return all;
+    }
+
+    private boolean speaksOf(Function function) {
+        return spoken.computeIfAbsent(function, system::speaksOf);
     }
 
     private static boolean speaksOfStart(Term term) {

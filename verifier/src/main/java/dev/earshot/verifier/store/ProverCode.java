@@ -6,6 +6,7 @@ import dev.earshot.verifier.smt.Prover;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URISyntaxException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,9 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
 
 /**
  * A set of class files that includes all code that decides proofs and validation.
@@ -38,8 +42,10 @@ public final class ProverCode {
     /** By which the library that reads class files is told from another version of it. */
     private static final String CLASS_READER = "org/objectweb/asm/ClassReader.class";
 
-    /** A jar of up to so many bytes is hashed as it is, which is faster than unpacking it. */
+    /** A jar of up to so many bytes is read as it is, which is faster than unpacking it. */
     private static final long SMALL_JAR = 8 << 20;
+
+    private static final int BLOCK = 1 << 16;
 
     private ProverCode() {}
 
@@ -114,9 +120,25 @@ public final class ProverCode {
         return classes;
     }
 
+    /**
+     * Two checksums of each block. They tell builds apart as well as a hash does, and the JVM computes them natively
+     * before it has compiled anything.
+     */
+    static byte[] checksums(byte[] content) {
+        ByteBuffer sums = ByteBuffer.allocate(Integer.BYTES * (1 + 2 * (content.length / BLOCK + 1)));
+        sums.putInt(content.length);
+        for (int from = 0; from < content.length; from += BLOCK) {
+            for (Checksum sum : List.of(new CRC32(), new CRC32C())) {
+                sum.update(content, from, Math.min(BLOCK, content.length - from));
+                sums.putInt((int) sum.getValue());
+            }
+        }
+        return sums.array();
+    }
+
     private static Map<String, byte[]> inJar(Path file) throws IOException {
         if (Files.size(file) <= SMALL_JAR) {
-            return Map.of("jar", Files.readAllBytes(file));
+            return Map.of("jar", checksums(Files.readAllBytes(file)));
         }
         Map<String, byte[]> classes = new TreeMap<>();
         try (JarFile jar = new JarFile(file.toFile())) {

@@ -13,10 +13,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** A finite world in which terms have values: n processes, how many values each sort has, and what functions yield. */
 public final class Structure {
+    /** The processes of small groups; validation makes thousands of structures and asks each once. */
+    private static final List<List<Value>> FEW =
+            IntStream.rangeClosed(1, 8).mapToObj(Structure::processes).toList();
+
     private final int n;
     private final Map<Sort.Values, Integer> sizes;
     private final List<Value> integers;
@@ -58,8 +63,12 @@ public final class Structure {
 
     /** What a variable of the sort ranges over, in order. */
     public List<Value> domain(Sort sort) {
-        List<Value> known = domains.get(sort);
+        List<Value> known = sort == Sort.PID && n <= FEW.size() ? FEW.get(n - 1) : domains.get(sort);
         return known != null ? known : domains.computeIfAbsent(sort, this::members);
+    }
+
+    private static List<Value> processes(int n) {
+        return IntStream.range(0, n).<Value>mapToObj(Value.Process::new).toList();
     }
 
     private List<Value> members(Sort sort) {
@@ -68,9 +77,7 @@ public final class Structure {
             domain.add(new Value.Truth(false));
             domain.add(new Value.Truth(true));
         } else if (sort == Sort.PID) {
-            for (int i = 0; i < n; i++) {
-                domain.add(new Value.Process(i));
-            }
+            domain.addAll(processes(n));
         } else if (sort == Sort.INT) {
             domain.addAll(integers);
         } else if (sort instanceof Sort.Values values) {
