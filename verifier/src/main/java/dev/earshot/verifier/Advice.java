@@ -13,7 +13,6 @@ import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
-import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.HashMap;
@@ -134,12 +133,6 @@ final class Advice {
         return names;
     }
 
-    /** Whether proofs have a larger budget than the usual one. */
-    private static boolean isRaised(Options options) {
-        return options.proving().attempts().get(0).effort().perCheck()
-                > Settings.USUAL.attempts().get(0).effort().perCheck();
-    }
-
     /** The first invariant or lemma with a counterexample. */
     private static Optional<String> failing(List<ClaimReport> claims) {
         return claims.stream()
@@ -231,11 +224,8 @@ final class Advice {
                     .filter(each -> isOpen(each.verdict()))
                     .flatMap(each -> obligation(each).stream())
                     .toList();
-            boolean wantsEffort = outcomes.get(obligation) instanceof Outcome.Unknown open
-                    && open.isExhausted()
-                    && !isRaised(options);
-            return Optional.of(adviser.ofOpen(
-                    obligation, new Adviser.Failure(unknown.leaf(), held, wantsEffort), failing, siblings));
+            return Optional.of(
+                    adviser.ofOpen(obligation, new Adviser.Failure(unknown.leaf(), held), failing, siblings));
         }
 
         /** The state that a run was to reach for the claim. */

@@ -77,9 +77,8 @@ public final class Adviser {
      *
      * @param leaf the case that was not proved, as text; empty if no proof failed
      * @param held up to which n there is no counterexample
-     * @param wantsEffort whether an attempt ran out of a budget that the author has not raised yet
      */
-    public record Failure(String leaf, OptionalInt held, boolean wantsEffort) {}
+    public record Failure(String leaf, OptionalInt held) {}
 
     /**
      * For an obligation without a proof or a counterexample.

@@ -30,10 +30,6 @@ import java.util.Set;
 
 /** Advises on obligations that have neither a proof nor a counterexample. */
 final class MissingProofs {
-    /** It comes second: it was not tried, costs five times as much, and an attempt that diverges exhausts any budget. */
-    private static final String MORE_EFFORT =
-            "; failing that, verify with --effort 5, since an attempt ran out of budget";
-
     private static final Var P = Var.fresh("p", Sort.PID);
     private static final Var Q = Var.fresh("w", Sort.PID);
 
@@ -82,7 +78,7 @@ final class MissingProofs {
                 .or(() -> witnesses(evidence, siblings))
                 .or(() -> misfit.map(state -> new Step(evidence, "correct that witness, or add one for such states")))
                 .or(() -> fewerPremises(evidence))
-                .orElseGet(() -> new Step(evidence, byHand() + (failure.wantsEffort() ? MORE_EFFORT : "")));
+                .orElseGet(() -> new Step(evidence, byHand()));
         return misfit.isPresent()
                 ? step.of(Cause.CLAIM, misfit)
                 : step.of(Cause.PROVER, OpenCase.example(open, failure.leaf(), trials));

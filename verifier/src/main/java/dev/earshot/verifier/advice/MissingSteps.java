@@ -3,6 +3,8 @@ package dev.earshot.verifier.advice;
 import static dev.earshot.verifier.advice.Texts.joined;
 import static dev.earshot.verifier.advice.Texts.quoted;
 
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -49,8 +51,15 @@ final class MissingSteps {
         return only.map(field -> round + " is proved for " + claim + " where it leaves " + field + " unchanged, so ")
                         .orElse("for " + claim + ", ")
                 + "state as a lemma what a process's new " + fields + " after " + round
-                + " implies about the state before it, such as how many processes held that value:"
-                + " spec.lemma(\"…\", (before, after) -> …).in(" + open.literal(open.round()) + ")";
+                + " implies about the state before it"
+                + (counts() ? ", such as how many processes held that value" : "")
+                + ": spec.lemma(\"…\", (before, after) -> …).in(" + open.literal(open.round()) + ")";
+    }
+
+    private boolean counts() {
+        return open.round().updates().stream()
+                .anyMatch(update ->
+                        Rewriting.contains(update.value(), part -> part instanceof Bind bind && bind.is(Binder.COUNT)));
     }
 
     /** For an obligation about one state. */

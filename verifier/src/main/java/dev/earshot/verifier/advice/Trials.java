@@ -21,6 +21,9 @@ final class Trials {
     private static final long BUDGET = 6_000_000;
 
     private static final long PER_CHECK = 800_000;
+    /** Proofs get their short attempts only, which take a tenth of this. */
+    private static final long PER_PROOF = 3_000_000;
+
     private static final int LARGEST = 4;
     /** Larger groups are not searched, even if the constraints allow no smaller one. */
     private static final int SEARCHED = 9;
@@ -35,18 +38,18 @@ final class Trials {
     /** @param allowed the smallest groups that the constraints allow */
     Trials(Settings settings, List<Integer> allowed, BooleanSupplier cancelled) {
         List<Settings.Attempt> attempts = settings.attempts().stream()
-                .map(each -> new Settings.Attempt(each.tier(), limited(each.effort()), each.seed()))
+                .map(each -> new Settings.Attempt(each.tier(), limited(each.effort(), PER_PROOF), each.seed()))
                 .toList();
         this.prover = new Prover(new Settings(
-                attempts, limited(settings.finite()), settings.nMin(), settings.nCheck(), settings.nMax()));
+                attempts, limited(settings.finite(), PER_CHECK), settings.nMin(), settings.nCheck(), settings.nMax()));
         this.sizes = allowed.stream()
                 .filter(n -> n <= LARGEST || (n.equals(allowed.get(0)) && n <= SEARCHED))
                 .toList();
         this.cancelled = cancelled;
     }
 
-    private static Effort limited(Effort effort) {
-        return new Effort(Math.min(PER_CHECK, effort.perCheck()), Math.min(PER_CHECK, effort.perSequent()));
+    private static Effort limited(Effort effort, long units) {
+        return new Effort(Math.min(units, effort.perCheck()), Math.min(units, effort.perSequent()));
     }
 
     /** Whether another trial may start. */
@@ -60,7 +63,7 @@ final class Trials {
             return false;
         }
         Outcome outcome =
-                prover.prove(prover.searched(List.of(sequent), sizes.get(0)).get(0), Prover.Patience.LITTLE);
+                prover.prove(prover.searched(List.of(sequent), sizes.get(0)).get(0), Prover.Patience.GLANCE);
         left -= outcome.effort();
         return outcome instanceof Outcome.Proved;
     }

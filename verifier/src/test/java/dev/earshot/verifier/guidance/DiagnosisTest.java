@@ -300,8 +300,8 @@ class DiagnosisTest {
         assertThat(next(claim))
                 .isEqualTo(
                         "Show is proved for \"positions\" where it leaves shown unchanged, so state as a lemma what a"
-                                + " process's new shown after Show implies about the state before it, such as how many processes"
-                                + " held that value: spec.lemma(\"…\", (before, after) -> …).in(Adopt.Show.class)");
+                                + " process's new shown after Show implies about the state before it:"
+                                + " spec.lemma(\"…\", (before, after) -> …).in(Adopt.Show.class)");
     }
 
     @Test
@@ -415,7 +415,7 @@ class DiagnosisTest {
         }));
         ClaimReport claim = claim(report, "true is kept");
 
-        assertThat(next(claim)).contains("verify with --effort");
+        assertThat(next(claim)).contains("such as how many processes held that value");
         assertThat(diagnosis(claim).example().orElseThrow().caption()).contains("n=4 f=1");
     }
 
@@ -442,15 +442,14 @@ class DiagnosisTest {
     }
 
     @Test
-    void more_effort_is_advised_second_where_the_budget_ran_out() {
+    void more_effort_is_not_advised_just_because_the_budget_ran_out() {
         Report report = starved()
                 .verify(Protocol.of(
                         Adopt::new, spec -> spec.invariant("few counted", g -> g.forAll(p -> p.counted <= g.n()))));
 
         assertThat(next(claim(report, "few counted")))
                 .isEqualTo(
-                        "split the invariant into smaller ones, to see which part the prover cannot derive from init;"
-                                + " failing that, verify with --effort 5, since an attempt ran out of budget");
+                        "split the invariant into smaller ones, to see which part the prover cannot derive from init");
     }
 
     @Test
