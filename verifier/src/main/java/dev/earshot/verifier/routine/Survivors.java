@@ -7,6 +7,7 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.obligation.Obligation;
@@ -20,6 +21,7 @@ import dev.earshot.verifier.transition.Vocabulary;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -102,15 +104,18 @@ final class Survivors {
                         .filter(each -> each.kind() == Obligation.Kind.POSSIBLE
                                 && system.assumptions().stream()
                                         .anyMatch(it -> it.name().equals(each.claim())))
-                        .allMatch(each -> isProved(each, prover))
+                        .allMatch(each -> isProved(each, prover::glance))
                 && Obligations.of(system.withFound(List.of(guess))).stream()
                         .filter(each -> each.claim().equals(guess.name()))
-                        .allMatch(each -> isProved(each, prover));
+                        .allMatch(each -> isProved(
+                                each,
+                                sequent -> prover.prove(
+                                        prover.searched(List.of(sequent), 1).get(0), Prover.Patience.GLANCE)));
     }
 
-    private static boolean isProved(Obligation obligation, Prover prover) {
+    private static boolean isProved(Obligation obligation, Function<Sequent, Outcome> attempt) {
         return obligation.alternatives().stream()
                 .filter(sequent -> Obligations.smallestGroup(sequent) == 1)
-                .anyMatch(sequent -> prover.glance(sequent) instanceof Outcome.Proved);
+                .anyMatch(sequent -> attempt.apply(sequent) instanceof Outcome.Proved);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Parameter;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
@@ -55,7 +56,10 @@ class SurvivorsTest {
     }
 
     private static List<String> found(Specification<Beat> claims) {
-        Protocol<Beat> protocol = Protocol.of(Beat::new, claims);
+        return found(Protocol.of(Beat::new, claims));
+    }
+
+    private static List<String> found(Protocol<?> protocol) {
         Reader reader = Reader.create();
         return RoutineInvariants.added(
                         reader, protocol, reader.read(protocol).orElseThrow(), new Prover(Settings.USUAL))
@@ -92,6 +96,57 @@ class SurvivorsTest {
     void liars_are_counted_too() {
         assertThat(found(spec -> spec.assume(ValueFaults.synchronousByzantine(p -> 1))))
                 .containsExactly("enough are alive for synchronous-byzantine(f)");
+    }
+
+    /** Its counts are too many for the first strategies, even in a proof that needs none of them. */
+    static final class Tally extends RoundProcess<Boolean, Boolean> {
+        @Parameter("how many may lie")
+        final int f;
+
+        boolean x;
+        boolean sure;
+
+        Tally(int f) {
+            this.f = f;
+        }
+
+        @Override
+        protected void init(Boolean input) {
+            x = input;
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Vote());
+        }
+
+        @Override
+        protected Optional<Boolean> output() {
+            return Optional.empty();
+        }
+
+        final class Vote extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {
+                out.broadcast(x);
+            }
+
+            @Override
+            public void update(Mailbox<Boolean> in) {
+                sure = in.countOf(false) >= n() - f;
+                x = !sure && in.countOf(true) >= n() - f;
+            }
+        }
+    }
+
+    @Test
+    void they_are_counted_beside_rounds_that_count_altered_messages() {
+        Protocol<Tally> protocol = Protocol.of(() -> new Tally(0), spec -> {
+            spec.constrain("n > 3f", p -> 0 <= p.f && 3 * p.f < p.n());
+            spec.assume(ValueFaults.synchronousByzantine(p -> p.f));
+        });
+
+        assertThat(found(protocol)).containsExactly("enough are alive for synchronous-byzantine(f)");
     }
 
     @Test
