@@ -29,6 +29,9 @@ public final class Clauses {
     /** A clause over more variables than this is broken up where possible. */
     private static final int ARITY = 3;
 
+    /** Z3 makes instances up to generation 10 at once, so this weight allows one level of witnesses. */
+    private static final int PUT_OFF = 9;
+
     private final List<Clause> clauses = new ArrayList<>();
     private final Tier tier;
     private final Sets sets;
@@ -161,6 +164,14 @@ public final class Clauses {
         return named;
     }
 
+    /** Whether it is a witness that depends on variables, so that each instance names a new one. */
+    private static boolean isWitness(Term term) {
+        return term instanceof Apply apply
+                && apply.symbol() instanceof Function function
+                && function.role() == Role.SKOLEM
+                && !term.free().isEmpty();
+    }
+
     private void clause(String origin, Term matrix) {
         Term plain = sets.withoutCounts(matrix);
         List<Var> variables = List.copyOf(plain.free());
@@ -170,7 +181,8 @@ public final class Clauses {
         if (tier.looksFurther()) {
             patterns.addAll(Triggers.ofProxy(variables, plain));
         }
-        clauses.add(new Clause(origin, variables, plain, patterns));
+        boolean isPutOff = tier == Tier.SHALLOW && Rewriting.contains(plain, Clauses::isWitness);
+        clauses.add(new Clause(origin, variables, plain, patterns, isPutOff ? PUT_OFF : 1));
         for (Term fact : Sets.ofSums(matrix, plain.free())) {
             clauses.add(new Clause("sum of counts", variables, sets.withoutCounts(fact), patterns));
         }

@@ -43,7 +43,7 @@ final class RingAxioms {
                 .toList();
         if (used.contains(Function.IN_TURN)) {
             // the last axiom has an instance for each pair
-            return tier == Tier.NARROW ? all().subList(0, 2) : all();
+            return tier.isNarrow() ? all().subList(0, 2) : all();
         }
         // sets taken three at a time have too many witnesses to place each in the ring
         if (used.isEmpty() || tier == Tier.TRIPLES) {
@@ -51,7 +51,7 @@ final class RingAxioms {
         }
         boolean hasSets = clauses.stream()
                 .anyMatch(clause -> Rewriting.functions(clause.matrix()).contains(Sets.CARD));
-        return tier == Tier.NARROW && hasSets ? List.of(range()) : all().subList(0, 1);
+        return tier.isNarrow() && hasSets ? List.of(range()) : all().subList(0, 1);
     }
 
     /** The first conjunct of the axiom of positions, which is all that bounds on integers need. */
@@ -119,16 +119,35 @@ final class RingAxioms {
         return Optional.of(eq(size, isBelow == isNegated ? sub(n(), first) : first));
     }
 
-    /** The same formula, in which "is the first process" is said by a position. That needs no axiom of laps. */
+    /**
+     * The same formula, in which "is the first process" and "is the neighbour of" are said by positions. That needs no
+     * axiom of laps, and names no further process.
+     */
     static Term byPositions(Term formula) {
-        Term first = apply(Function.IN_TURN, integer(0));
         return Rewriting.rewrite(
                 formula,
-                part -> part instanceof Apply test
-                                && test.is(Operator.EQ)
-                                && test.arguments().contains(first)
-                        ? eq(apply(Function.POSITION, test.argument(test.argument(0) == first ? 1 : 0)), integer(0))
+                part -> part instanceof Apply test && test.is(Operator.EQ)
+                        ? byPosition(test.argument(0), test.argument(1))
+                                .or(() -> byPosition(test.argument(1), test.argument(0)))
+                                .orElse(part)
                         : part);
+    }
+
+    /** That the two are the same process, if the first is the first in turn or somebody's neighbour. */
+    private static Optional<Term> byPosition(Term known, Term process) {
+        if (!(known instanceof Apply inTurn && inTurn.is(Function.IN_TURN))) {
+            return Optional.empty();
+        }
+        Term number = inTurn.argument(0);
+        Term position = apply(Function.POSITION, process);
+        if (number == integer(0)) {
+            return Optional.of(eq(position, number));
+        }
+        // one step from a position leads at most one lap further, or back
+        return Stream.of(1, -1)
+                .filter(step -> sub(number, integer(step)) instanceof Apply from && from.is(Function.POSITION))
+                .findFirst()
+                .map(step -> or(eq(position, number), eq(position, step > 0 ? sub(number, n()) : add(number, n()))));
     }
 
     private static Term isPosition(Term number) {

@@ -109,7 +109,7 @@ final class Seeds {
                 marked("seed", List.of(p), atP, atP);
             }
             // each value multiplies the sets, so the narrow tier tries only those that the leaf names
-            if (tier != Tier.NARROW
+            if (!tier.isNarrow()
                     && isValue(Terms.apply(function, processes.iterator().next()))
                     && wanted.contains(function.result())) {
                 if (tier == Tier.RICH && function.role() != Role.SKOLEM) {

@@ -57,7 +57,7 @@ final class SetAxioms {
         Clause outsider = axiom("co-wit", List.of(S), or(ge(card(S), n()), not(in(outside, S))), card(S));
         if (tier.isBySenders()) {
             // the last one has an instance for each process, and thresholds do without it
-            Stream.concat(Stream.of(member, outsider), ofTwoSets().stream().limit(tier == Tier.NARROW ? 3 : 4))
+            Stream.concat(Stream.of(member, outsider), ofTwoSets().stream().limit(tier.isNarrow() ? 3 : 4))
                     .forEach(axiom -> axioms.add(ofCompared(axiom)));
             return axioms;
         }

@@ -13,6 +13,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.quorums.Quorums;
 import dev.earshot.verifier.reduction.quorums.Rule;
+import dev.earshot.verifier.reduction.quorums.Sparse;
 import dev.earshot.verifier.reduction.senders.Bound;
 import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -196,27 +198,53 @@ final class Sets {
         Term lies = senders.lies(holes.element, formulas);
         Term liars = set(lies, holes.element);
         Quorums quorums = new Quorums(CARD, IN, liars);
-        List<Rule> rules = new ArrayList<>(quorums.axioms());
+        List<Rule> rules = new ArrayList<>(tier == Tier.SPARSE ? sparse(new Sparse(quorums)) : quorums.axioms());
         if (tier == Tier.SIDES) {
             rules.addAll(quorums.ofBothSides());
+        }
+        if (tier != Tier.QUORUMS) {
             RingAxioms.ofFirst(Terms.apply(CARD, liars), holes.element, lies)
                     .ifPresent(size -> rules.add(new Rule("first positions", size, List.of())));
         }
         made.forEach((skeleton, part) -> Senders.heard(skeleton, holes.element)
                 .filter(heard -> !heard.equals(skeleton))
                 .ifPresent(heard -> {
-                    if (((Apply) heard).argument(0) instanceof Var receiver
+                    if (tier != Tier.SPARSE
+                            && ((Apply) heard).argument(0) instanceof Var receiver
                             && part.free().contains(receiver)) {
                         rules.add(quorums.forOtherReceivers(part, receiver));
                     }
-                    // the size of the mailbox helps only if something is said of it
-                    if (sets.containsKey(new Template(heard, holes.element, holes).skeleton())) {
-                        rules.add(quorums.inMailbox(part, set(heard, holes.element)));
-                    }
+                    mailbox(heard).ifPresent(whole -> rules.add(quorums.inMailbox(part, whole)));
                 }));
         List<Clause> all = new ArrayList<>(definitions);
         rules.forEach(rule -> all.add(Clause.of(rule)));
         return all;
+    }
+
+    /** The set of those who are heard. Its size helps only if something is said of it. */
+    private Optional<Term> mailbox(Term heard) {
+        return sets.containsKey(new Template(heard, holes.element, holes).skeleton())
+                ? Optional.of(set(heard, holes.element))
+                : Optional.empty();
+    }
+
+    private List<Rule> sparse(Sparse sparse) {
+        List<Rule> rules = new ArrayList<>(sparse.axioms());
+        made.forEach((skeleton, set) -> {
+            Optional<Term> heard = Senders.heard(skeleton, holes.element);
+            if (heard.isEmpty()) {
+                rules.add(sparse.ofSenders(set));
+            }
+            heard.filter(it -> !it.equals(skeleton))
+                    .flatMap(this::mailbox)
+                    .ifPresent(whole -> rules.add(sparse.inMailbox(set, whole)));
+            Rewriting.visit(skeleton, part -> {
+                if (part instanceof Apply size && size.is(CARD)) {
+                    rules.add(sparse.inCondition(size.argument(0), set, holes.element));
+                }
+            });
+        });
+        return rules;
     }
 
     private Term set(Term body, Var element) {
@@ -267,7 +295,7 @@ final class Sets {
     /** Relates the set to a few others that are chosen for it, or marks it to be compared with all marked sets. */
     private void bySenders(Term made, List<Var> parameters, Term skeleton) {
         Term before = Rewriting.replace(skeleton, (function, at) -> Terms.apply(Triggers.before(function), at));
-        if (tier == Tier.NARROW && before != skeleton) {
+        if (tier.isNarrow() && before != skeleton) {
             bound(made, parameters, new Bound(List.of(before), List.of(skeleton)));
             bound(made, parameters, new Bound(List.of(skeleton), List.of(before)));
         } else if (Senders.heard(skeleton, holes.element).isEmpty()) {

@@ -91,7 +91,7 @@ public final class Splitting {
         return tier.isByQuorums() ? Picks.inserted(plain, new Naming.Alpha()::canonical) : plain;
     }
 
-    /** An equivalent sequent, in which a process is not compared with the first one, but its position with 0. */
+    /** An equivalent sequent, in which positions tell whether a process is the first one, or the neighbour of another. */
     public static Sequent byPositions(Sequent sequent) {
         return new Sequent(
                 sequent.name(),

@@ -27,7 +27,14 @@ public enum Tier {
      * As {@link #QUORUMS}, and the two sides are treated alike: the first k positions are exactly k, and sets meet among
      * them too. A process in two quorums has sets of its own.
      */
-    SIDES;
+    SIDES,
+    /**
+     * The axioms of {@link #SIDES} for far fewer pairs of sets, and for the counts inside the condition of a count: for
+     * rounds that count their mailbox in many ways.
+     */
+    SPARSE,
+    /** As {@link #NARROW}, but the witness of "for all there is" gets no witness of its own at first: for rings. */
+    SHALLOW(Feature.BY_SENDERS);
 
     private enum Feature {
         PARTS,
@@ -49,7 +56,12 @@ public enum Tier {
 
     /** Whether only the sets of the processes at hand are compared. */
     boolean isByQuorums() {
-        return this == QUORUMS || this == SIDES;
+        return this == QUORUMS || this == SIDES || this == SPARSE;
+    }
+
+    /** Whether it does without the axioms and the values that have most instances. */
+    boolean isNarrow() {
+        return this == NARROW || this == SHALLOW;
     }
 
     /** Whether more processes are looked at than the sequent names. */

@@ -150,7 +150,7 @@ final class GuidedSolver {
     }
 
     private static boolean isEager(Tier tier) {
-        return tier == Tier.EAGER || tier == Tier.QUORUMS || tier == Tier.SIDES;
+        return tier == Tier.EAGER || tier == Tier.QUORUMS || tier == Tier.SIDES || tier == Tier.SPARSE;
     }
 
     private static String title(Leaf leaf) {

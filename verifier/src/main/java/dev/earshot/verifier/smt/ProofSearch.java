@@ -11,6 +11,7 @@ import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Task;
+import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.Certificate.Step;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.strategy.Strategy;
@@ -42,7 +43,7 @@ final class ProofSearch {
     /** The fraction of the budget for finite searches that such a group gets. */
     private static final int BRIEF = 10;
 
-    private record Split(Sequent sequent, Cases cases) {}
+    private record Split(Sequent sequent, boolean hasCases) {}
 
     private record Asked(Sequent leaf, Guidance guidance, long units) {}
 
@@ -63,7 +64,7 @@ final class ProofSearch {
     private final Map<ByteBuffer, Boolean> tested = new HashMap<>();
 
     /**
-     * The units left for those tests, which all strategies share. Nested existentials have hundreds of witnesses, and
+     * The units left for those tests, which all strategies that guess share. Nested existentials have hundreds of witnesses, and
      * one that is refuted reaches no check that would end the run.
      */
     private long forTests;
@@ -81,6 +82,7 @@ final class ProofSearch {
         this.finite = finite;
         this.spent = spent;
         this.forTests = settings.attempts().stream()
+                .filter(attempt -> attempt.tier() != Tier.SPARSE)
                 .mapToLong(attempt -> attempt.effort().perSequent())
                 .max()
                 .orElse(0);
@@ -90,10 +92,10 @@ final class ProofSearch {
     boolean proves(Sequent sequent, Strategy strategy) {
         for (Settings.Attempt attempt : settings.attempts()) {
             if (attempt.tier() == strategy.tier()) {
-                Run run = new Run(attempt, strategy.stage().isShort());
+                Run run = new Run(attempt, strategy);
                 Sequent flat = plain.computeIfAbsent(sequent, it -> new Flattening(it).plain());
                 Sequent named = strategy.isByPositions() ? Splitting.byPositions(flat) : flat;
-                if (run.proves(Splitting.prepared(named, strategy.tier()), strategy.cases())) {
+                if (run.proves(Splitting.prepared(named, strategy.tier()))) {
                     steps = run.steps;
                     return true;
                 }
@@ -146,6 +148,7 @@ final class ProofSearch {
     private final class Run {
         private final Effort budget;
         private final Guidance guidance;
+        private final Cases cases;
 
         /** The run is given up at the first check that needs more units than these. */
         private final long cap;
@@ -168,17 +171,19 @@ final class ProofSearch {
 
         private @Nullable Failure failure;
 
-        Run(Settings.Attempt attempt, boolean isShort) {
+        Run(Settings.Attempt attempt, Strategy strategy) {
+            boolean isShort = strategy.stage().isShort();
+            this.cases = strategy.cases();
             this.budget = attempt.effort();
             this.guidance = new Guidance(attempt.tier(), attempt.seed(), isShort);
             this.limit = budget.perCheck();
             this.cap = isShort ? Math.max(1, limit / SHORT) : limit;
         }
 
-        boolean proves(Sequent sequent, Cases cases) {
+        boolean proves(Sequent sequent) {
             try {
                 return all(tasks.computeIfAbsent(
-                        new Split(sequent, cases), it -> Splitting.tasks(sequent, cases == Cases.SPLIT)));
+                        new Split(sequent, cases != Cases.BY_SOLVER), it -> Splitting.tasks(sequent, it.hasCases())));
             } catch (ArithmeticException e) {
                 // as where a sentinel, the largest long, takes the place of a field to which 1 is added
                 failure =
@@ -206,7 +211,7 @@ final class ProofSearch {
             Failure nearest = null;
             int furthest = -1;
             List<Choice.Alternative> open = choice.alternatives();
-            if (forTests <= 0) {
+            if (forTests <= 0 || cases == Cases.UNGUESSED) {
                 // untested guesses would take the budget of every strategy; the last alternative guesses no witness
                 open = open.subList(open.size() - 1, open.size());
             }

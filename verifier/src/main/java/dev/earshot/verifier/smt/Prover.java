@@ -1,10 +1,7 @@
 package dev.earshot.verifier.smt;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
@@ -28,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Proves sequents for every n, or finds structures that refute them.
@@ -268,16 +264,11 @@ public final class Prover {
 
     /** The strategies for the sequent up to this stage, of the tiers in the settings; another if that leaves none. */
     private List<Strategy> strategies(Sequent sequent, Stage last) {
-        boolean hasCounts = Stream.concat(sequent.hypotheses().stream(), Stream.of(sequent.goal()))
-                .anyMatch(it ->
-                        Rewriting.contains(it.formula(), part -> part instanceof Bind bind && bind.is(Binder.COUNT)));
         List<Strategy> known = Strategy.TABLE.stream()
                 .filter(strategy -> settings.attempts().stream().anyMatch(it -> it.tier() == strategy.tier()))
                 .toList();
         List<Strategy> chosen = known.stream()
-                .filter(it -> it.stage().compareTo(last) <= 0 && (hasCounts || !it.isForCounts()))
-                .filter(it ->
-                        !it.isByPositions() || !Splitting.byPositions(sequent).equals(sequent))
+                .filter(it -> it.stage().compareTo(last) <= 0 && it.appliesTo(sequent))
                 .toList();
         return chosen.isEmpty() ? known.stream().limit(1).toList() : chosen;
     }

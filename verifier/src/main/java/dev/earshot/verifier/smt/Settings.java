@@ -63,7 +63,10 @@ public record Settings(List<Attempt> attempts, Effort finite, int nMin, int nChe
                         new Attempt(Tier.SENDERS, new Effort(2_000_000, 4_000_000), seed),
                         new Attempt(Tier.NARROW, new Effort(2_000_000, 4_000_000), seed),
                         new Attempt(Tier.QUORUMS, new Effort(5_000_000, 10_000_000), seed),
-                        new Attempt(Tier.SIDES, new Effort(5_000_000, 10_000_000), seed)),
+                        new Attempt(Tier.SIDES, new Effort(5_000_000, 10_000_000), seed),
+                        // it has a short attempt only
+                        new Attempt(Tier.SPARSE, new Effort(40_000_000, 40_000_000), seed),
+                        new Attempt(Tier.SHALLOW, Effort.SMALL, seed)),
                 new Effort(20_000_000, 20_000_000),
                 1,
                 4,

@@ -144,7 +144,15 @@ class CounterexamplesKeptTest {
         boolean isSatisfiable(List<Task> tasks, UnaryOperator<Term> change) {
             return tasks.stream()
                     .anyMatch(task -> task instanceof Leaf leaf
-                            ? Stream.of(Tier.WHOLE, Tier.TRIPLES, Tier.RICH, Tier.NARROW, Tier.QUORUMS, Tier.SIDES)
+                            ? Stream.of(
+                                            Tier.WHOLE,
+                                            Tier.TRIPLES,
+                                            Tier.RICH,
+                                            Tier.NARROW,
+                                            Tier.QUORUMS,
+                                            Tier.SIDES,
+                                            Tier.SPARSE,
+                                            Tier.SHALLOW)
                                     .map(tier -> meaning(Clauses.of(leaf, tier), change))
                                     .allMatch(
                                             all -> PROVER.satisfiable("clauses", all, n) instanceof SearchResult.Found)

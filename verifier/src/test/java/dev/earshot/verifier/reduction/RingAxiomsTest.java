@@ -75,6 +75,27 @@ class RingAxiomsTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 7})
+    void positions_tell_who_is_a_neighbour_and_do_not_without_the_lap(int n) {
+        Structure ring = Structure.of(n).build();
+        Var p = Var.fresh("p", Sort.PID);
+        Var q = Var.fresh("q", Sort.PID);
+        for (int step = -2; step <= 2; step++) {
+            Term number = Terms.add(Terms.apply(Function.POSITION, p), Terms.integer(step));
+            Term isNext = Terms.eq(q, Terms.apply(Function.IN_TURN, number));
+            Term right = RingAxioms.byPositions(isNext);
+            Term wrong = Rewriting.rewrite(right, part -> part == Terms.n() ? Terms.integer(n + 1) : part);
+            boolean isNeighbour = Math.abs(step) == 1;
+
+            assertThat(Rewriting.functions(right).contains(Function.IN_TURN)).isEqualTo(!isNeighbour);
+            assertThat(Evaluator.holds(Terms.forAll(List.of(p, q), Terms.eq(isNext, right)), ring))
+                    .isTrue();
+            assertThat(Evaluator.holds(Terms.forAll(List.of(p, q), Terms.eq(isNext, wrong)), ring))
+                    .isEqualTo(!isNeighbour);
+        }
+    }
+
     private static Term at(Term formula, Term k, int value) {
         return Rewriting.rewrite(formula, part -> part == k ? Terms.integer(value) : part);
     }

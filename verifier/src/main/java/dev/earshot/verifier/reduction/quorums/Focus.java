@@ -52,7 +52,7 @@ public final class Focus {
         return mark("near", term);
     }
 
-    private static Term mark(String name, Term term) {
+    static Term mark(String name, Term term) {
         return Terms.apply(Function.of(name + " " + term.sort(), List.of(term.sort()), Sort.BOOL, Role.SEED), term);
     }
 

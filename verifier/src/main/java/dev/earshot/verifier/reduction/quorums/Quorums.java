@@ -36,9 +36,9 @@ public final class Quorums {
     private final Function size;
     private final Function membership;
     private final Term liars;
-    private final Var s;
-    private final Var t;
-    private final Var u;
+    final Var s;
+    final Var t;
+    final Var u;
 
     /**
      * For one set of liars, which has no variables.
@@ -63,8 +63,7 @@ public final class Quorums {
     /** The axioms of all sets. */
     public List<Rule> axioms() {
         List<Rule> axioms = new ArrayList<>(ofOneSet());
-        axioms.addAll(ofTwoSets());
-        axioms.addAll(ofMailboxes());
+        axioms.addAll(List.of(moreHonest(), moreLying(), honestInBoth(), heardButNotCounted(), countedTwice()));
         return axioms;
     }
 
@@ -72,16 +71,22 @@ public final class Quorums {
     public List<Rule> ofBothSides() {
         Term common = witness("lying in both", s, t);
         Term honest = witness("honest in both", s, t);
-        Term somebody = witness("somebody honest");
         Term meet = and(in(common, liars), in(common, s), in(common, t));
-        return List.of(
-                ofTwo("lying in both", or(le(add(lying(s), lying(t)), size(liars)), meet)),
-                Rule.of("somebody honest", or(le(honest(), integer(0)), isHonest(somebody))),
-                Rule.of("focus", near(somebody)),
-                Rule.of("focus", near(honest), central(s), central(t), honest));
+        List<Rule> axioms = new ArrayList<>();
+        axioms.add(ofTwo("lying in both", or(le(add(lying(s), lying(t)), size(liars)), meet)));
+        axioms.addAll(ofSomebody());
+        axioms.add(Rule.of("focus", near(honest), central(s), central(t), honest));
+        return axioms;
     }
 
-    private List<Rule> ofOneSet() {
+    List<Rule> ofSomebody() {
+        Term somebody = witness("somebody honest");
+        return List.of(
+                Rule.of("somebody honest", or(le(honest(), integer(0)), isHonest(somebody))),
+                Rule.of("focus", near(somebody)));
+    }
+
+    List<Rule> ofOneSet() {
         Term zero = integer(0);
         Term member = witness("honest member", s);
         Term outsider = witness("honest outsider", s);
@@ -98,35 +103,40 @@ public final class Quorums {
                 ofOne("lying outsider", or(le(size(liars), lying(s)), and(in(other, liars), not(in(other, s))))));
     }
 
-    private List<Rule> ofTwoSets() {
+    Rule moreHonest() {
         Term more = witness("more honest", s, t);
-        Term liar = witness("more lying", s, t);
-        Term common = witness("honest in both", s, t);
-        return List.of(
-                ofTwo("more honest", or(le(honest(s), honest(t)), and(isHonest(more), in(more, s), not(in(more, t))))),
-                ofTwo("more lying", or(le(lying(s), lying(t)), and(in(liar, liars), in(liar, s), not(in(liar, t))))),
-                ofTwo(
-                        "honest in both",
-                        or(
-                                le(add(honest(s), honest(t)), honest()),
-                                and(isHonest(common), in(common, s), in(common, t)))));
+        return ofTwo("more honest", or(le(honest(s), honest(t)), and(isHonest(more), in(more, s), not(in(more, t)))));
     }
 
-    /** Here t is a part of the mailbox u. That is why they are chosen; they are true of any three sets. */
-    private List<Rule> ofMailboxes() {
+    Rule moreLying() {
+        Term liar = witness("more lying", s, t);
+        return ofTwo("more lying", or(le(lying(s), lying(t)), and(in(liar, liars), in(liar, s), not(in(liar, t)))));
+    }
+
+    Rule honestInBoth() {
+        Term common = witness("honest in both", s, t);
+        return ofTwo(
+                "honest in both",
+                or(le(add(honest(s), honest(t)), honest()), and(isHonest(common), in(common, s), in(common, t))));
+    }
+
+    /** Here and in the next, t is a part of the mailbox u. That is why they are chosen; they are true of any three sets. */
+    Rule heardButNotCounted() {
         Term missed = witness("heard but not counted", s, t, u);
-        Term twice = witness("counted twice", s, t, u);
         Term arrive = le(add(honest(s), honest(u)), add(honest(), honest(t)));
+        return Rule.of(
+                "heard but not counted",
+                or(arrive, and(isHonest(missed), in(missed, s), in(missed, u), not(in(missed, t)))),
+                near(s),
+                size(s),
+                partOf(t, u));
+    }
+
+    private Rule countedTwice() {
+        Term twice = witness("counted twice", s, t, u);
         Term fit = le(add(size(s), size(t)), size(u));
         Term beyond = or(and(in(twice, s), in(twice, t)), and(or(in(twice, s), in(twice, t)), not(in(twice, u))));
-        return List.of(
-                Rule.of(
-                        "heard but not counted",
-                        or(arrive, and(isHonest(missed), in(missed, s), in(missed, u), not(in(missed, t)))),
-                        near(s),
-                        size(s),
-                        partOf(t, u)),
-                Rule.of("counted twice", or(fit, beyond), partOf(s, u), partOf(t, u)));
+        return Rule.of("counted twice", or(fit, beyond), partOf(s, u), partOf(t, u));
     }
 
     /** Marks a part of a mailbox, with variables, to be compared with the whole. */
@@ -146,11 +156,11 @@ public final class Quorums {
     }
 
     /** True, and brings the size into the solver's sight. */
-    private Term isMentioned(Term set) {
+    Term isMentioned(Term set) {
         return le(integer(0), size(set));
     }
 
-    private static Term partOf(Term part, Term whole) {
+    static Term partOf(Term part, Term whole) {
         return apply(Function.of("part of", List.of(part.sort(), whole.sort()), Sort.BOOL, Role.SEED), part, whole);
     }
 
@@ -162,7 +172,7 @@ public final class Quorums {
         return Rule.of(name, matrix, near(s), size(s), near(t), size(t));
     }
 
-    private Term size(Term set) {
+    Term size(Term set) {
         return apply(size, set);
     }
 
@@ -182,11 +192,11 @@ public final class Quorums {
         return not(in(process, liars));
     }
 
-    private Term in(Term process, Term set) {
+    Term in(Term process, Term set) {
         return apply(membership, process, set);
     }
 
-    private static Term witness(String name, Term... sets) {
+    static Term witness(String name, Term... sets) {
         List<Sort> sorts = Arrays.stream(sets).map(Term::sort).toList();
         return apply(Function.of(name, sorts, Sort.PID, Role.SKOLEM), sets);
     }

@@ -24,6 +24,11 @@ public record Rule(String name, Term matrix, List<List<Term>> patterns) {
         return new Rule(name, matrix, List.of(List.of(pattern)));
     }
 
+    /** The same formula with another pattern. */
+    Rule on(Term... pattern) {
+        return of(name, matrix, pattern);
+    }
+
     /** Those of the matrix and of the patterns. */
     public List<Var> variables() {
         Set<Var> variables = new LinkedHashSet<>(matrix.free());

@@ -119,6 +119,18 @@ class QuorumsTest {
     }
 
     @Test
+    void so_does_every_axiom_of_the_sparse_tier() {
+        for (Rule axiom : new Sparse(quorums).axioms()) {
+            assertThat(axiom.name().equals("focus") ? Literal.TRUE : axiom.matrix())
+                    .as(axiom.name())
+                    .isIn(Stream.concat(Stream.of(Literal.TRUE), axioms.stream().map(Rule::matrix))
+                            .toList());
+            Term meaning = meaning(axiom, true);
+            assertThat(all).as(axiom.name()).allMatch(structure -> Evaluator.holds(meaning, structure));
+        }
+    }
+
+    @Test
     void none_holds_with_just_any_process_for_its_witness() {
         assertThat(withWitnesses()).hasSize(11).allSatisfy(axiom -> {
             Term wrong = meaning(axiom, false);
