@@ -146,7 +146,6 @@ final class Verification<P extends RoundProcess<?, ?>> {
         Guess guess = new Guess();
         Optional<Map<Obligation, Decision>> attempted = options.quick() ? Optional.empty() : guess.attempt(crossChecks);
         if (attempted.isPresent() && isProved(attempted.get(), each -> true)) {
-            guess.isConfirmed = true;
             Side side = new Side(attempted.get(), true);
             return side.verdicts(guess.crossCheck());
         }
@@ -223,6 +222,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
                     proved -> {
                         // from here on a run against a claim contradicts a proof, and must not cancel it
                         isAttempting = false;
+                        isConfirmed = true;
                         tellAll(proved);
                     });
             isAttempting = false;
