@@ -297,7 +297,8 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
         minimise(failed);
         if (isInDoubt && broken.isEmpty()) {
             List<String> searched = new ArrayList<>();
-            Optional.ofNullable(sampled.get(SampledRuns.Stage.THOROUGH)).ifPresent(searched::add);
+            Optional.ofNullable(sampled.get(SampledRuns.Stage.THOROUGH))
+                    .ifPresent(how -> searched.add("against the open claims " + how));
             searched.addAll(runs.cuts());
             searched.addAll(executions.cuts());
             if (!searched.isEmpty()) {
