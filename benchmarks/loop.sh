@@ -3,7 +3,7 @@
 # Called by benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; EARSHOT names the launcher to measure, ./earshot by default.
 set -euo pipefail
 export LC_ALL=C
-rows='LastVoting OneThirdRule property invariant watch-property watch-invariant catalogue simulate explore'
+rows='LastVoting OneThirdRule unchanged property invariant watch-property watch-invariant catalogue simulate explore'
 [ $# -ge 1 ] || { echo "usage: benchmarks/run loop OTHER_LAUNCHER [PAIRS [ROW …]]; the rows are $rows" >&2; exit 3; }
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 this=${EARSHOT:-$root/earshot}
@@ -100,6 +100,13 @@ row() {
     OneThirdRule)
       both verify OneThirdRule --no-cache
       pair 'OneThirdRule, cold: the whole report, CPU s' "$cpu" "$other_cpu"
+      ;;
+    unchanged)
+      [ "$2" -gt 1 ] || { edited property 1 && timed "$this" verify "${copy[@]}"; }
+      timed "$other" verify "${copy[@]}" --no-cache
+      other_cpu=$cpu
+      timed "$this" verify "${copy[@]}"
+      pair 'nothing changed, a new process with the cache, CPU s' "$cpu" "$other_cpu"
       ;;
     property | invariant)
       [ "$2" -gt 1 ] || { edited "$1" 1 && timed "$this" verify "${copy[@]}"; }
