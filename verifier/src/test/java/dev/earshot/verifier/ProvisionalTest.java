@@ -19,6 +19,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.store.Results;
@@ -146,7 +147,7 @@ class ProvisionalTest {
         List<String> kinds = new ArrayList<>();
         for (Obligation obligation : new Session(system, prover).obligations()) {
             List<Sequent> sequent = obligation.alternatives();
-            Prover.Goal goal = new Prover.Goal(prover, sequent.get(0));
+            ProofSearch.Goal goal = new ProofSearch.Goal(prover, sequent.get(0));
             goal.glance();
             var ahead = goal.prove(prover.searched(sequent, 1).get(0), Patience.GLANCE);
             var inTurn = prover.prove(prover.searched(sequent, 1).get(0), Patience.GLANCE);

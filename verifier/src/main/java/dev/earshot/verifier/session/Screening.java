@@ -5,6 +5,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.SmallGroups;
@@ -34,7 +35,7 @@ public final class Screening {
     private final Memo<List<Labelled>, List<SmallGroups>> searched;
     private final Map<Obligation, Glance> glances = new ConcurrentHashMap<>();
 
-    private record Glance(Prover.Goal goal, long nanos) {}
+    private record Glance(ProofSearch.Goal goal, long nanos) {}
 
     /**
      * Tasks that have not begun.
@@ -131,7 +132,7 @@ public final class Screening {
 
     private boolean glance(Obligation obligation) {
         long start = System.nanoTime();
-        Prover.Goal goal = new Prover.Goal(prover, sequent(obligation));
+        ProofSearch.Goal goal = new ProofSearch.Goal(prover, sequent(obligation));
         boolean isProved = goal.glance().isPresent();
         glances.put(obligation, new Glance(goal, System.nanoTime() - start));
         return isProved;

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.smt;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -14,13 +15,18 @@ import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.Certificate.Step;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
+import dev.earshot.verifier.smt.Prover.Patience;
 import dev.earshot.verifier.smt.strategy.Strategy;
 import dev.earshot.verifier.smt.strategy.Strategy.Cases;
+import dev.earshot.verifier.smt.strategy.Strategy.Stage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +34,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Applies strategies to one goal. A leaf that one strategy has proved stays proved for the next, and no check is made
  * twice. For one thread.
+ *
+ * @hidden
  */
+@Internal
 @NullMarked
-final class ProofSearch {
+public final class ProofSearch {
     /**
      * A short attempt gets this fraction of the budget for a check. So does each witness at first: a wrong one often
      * takes all of the budget, the right one little.
@@ -142,6 +151,54 @@ final class ProofSearch {
 
     private List<Task> tasks(Choice.Alternative alternative) {
         return opened.computeIfAbsent(alternative, it -> it.tasks().get());
+    }
+
+    /**
+     * The proof of one sequent, in two steps. The first needs no search of small groups, and the outcome is the same
+     * whether or not it was taken ahead. For one thread at a time.
+     */
+    public static final class Goal {
+        private final Prover prover;
+        private final Sequent sequent;
+        private final LongAdder effort = new LongAdder();
+        private LongConsumer spent = effort::add;
+        /** Null before the first step, and after a proof. */
+        private @Nullable ProofSearch failed;
+
+        private Outcome.@Nullable Proved proof;
+
+        /** A proof that has not begun. */
+        public Goal(Prover prover, Sequent sequent) {
+            this.prover = prover;
+            this.sequent = sequent;
+        }
+
+        /** The proof, if one of the first strategies finds it. */
+        public Optional<Outcome.Proved> glance() {
+            if (failed == null && proof == null) {
+                ProofSearch search = prover.newSearch(units -> spent.accept(units));
+                if (prover.strategies(sequent, Stage.FIRST).stream()
+                        .anyMatch(strategy -> strategy.stage() == Stage.FIRST && search.proves(sequent, strategy))) {
+                    proof = new Outcome.Proved(effort.sum(), search.certificate());
+                } else {
+                    failed = search;
+                }
+            }
+            return Optional.ofNullable(proof);
+        }
+
+        /** As {@link Prover#prove(SmallGroups, Patience)}, given the small groups of this sequent. */
+        public Outcome prove(SmallGroups small, Patience patience) {
+            if (small.refuted().isPresent()) {
+                return small.refuted().get();
+            }
+            Optional<Outcome.Proved> first = glance();
+            small.spend(effort.sumThenReset());
+            spent = small::spend;
+            return first.isPresent()
+                    ? new Outcome.Proved(small.effort(), first.get().certificate())
+                    : prover.afterGlance(small, patience, Objects.requireNonNull(failed));
+        }
     }
 
     /** One strategy at work: what it has used, and what failed first. */

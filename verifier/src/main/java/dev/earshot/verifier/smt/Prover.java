@@ -1,6 +1,5 @@
 package dev.earshot.verifier.smt;
 
-import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -167,61 +166,11 @@ public final class Prover {
      * @throws AssertionError if the parts of the prover contradict each other
      */
     public Outcome prove(SmallGroups small, Patience patience) {
-        return new Goal(this, small.sequent()).prove(small, patience);
+        return new ProofSearch.Goal(this, small.sequent()).prove(small, patience);
     }
 
-    /**
-     * The proof of one sequent, in two steps. The first needs no search of small groups, and the outcome is the same
-     * whether or not it was taken ahead. For one thread at a time.
-     *
-     * @hidden
-     */
-    @Internal
-    public static final class Goal {
-        private final Prover prover;
-        private final Sequent sequent;
-        private final LongAdder effort = new LongAdder();
-        private LongConsumer spent = effort::add;
-        /** Null before the first step, and after a proof. */
-        private ProofSearch failed;
-
-        private Outcome.Proved proof;
-
-        /** A proof that has not begun. */
-        public Goal(Prover prover, Sequent sequent) {
-            this.prover = prover;
-            this.sequent = sequent;
-        }
-
-        /** The proof, if one of the first strategies finds it. */
-        public Optional<Outcome.Proved> glance() {
-            if (failed == null && proof == null) {
-                ProofSearch search = prover.newSearch(units -> spent.accept(units));
-                if (prover.strategies(sequent, Stage.FIRST).stream()
-                        .anyMatch(strategy -> strategy.stage() == Stage.FIRST && search.proves(sequent, strategy))) {
-                    proof = new Outcome.Proved(effort.sum(), search.certificate());
-                } else {
-                    failed = search;
-                }
-            }
-            return Optional.ofNullable(proof);
-        }
-
-        /** As {@link Prover#prove(SmallGroups, Patience)}, given the small groups of this sequent. */
-        public Outcome prove(SmallGroups small, Patience patience) {
-            if (small.refuted().isPresent()) {
-                return small.refuted().get();
-            }
-            Optional<Outcome.Proved> first = glance();
-            small.spend(effort.sumThenReset());
-            spent = small::spend;
-            return first.isPresent()
-                    ? new Outcome.Proved(small.effort(), first.get().certificate())
-                    : prover.afterGlance(small, patience, failed);
-        }
-    }
-
-    private Outcome afterGlance(SmallGroups small, Patience patience, ProofSearch search) {
+    /** Goes on with a search whose first strategies have failed. */
+    Outcome afterGlance(SmallGroups small, Patience patience, ProofSearch search) {
         Sequent whole = small.sequent();
         Relevance relevance = new Relevance(finite, settings.finite().perCheck() / BRIEF, whole, small.least());
         Sequent premised = whole;
@@ -263,7 +212,7 @@ public final class Prover {
     }
 
     /** The strategies for the sequent up to this stage, of the tiers in the settings; another if that leaves none. */
-    private List<Strategy> strategies(Sequent sequent, Stage last) {
+    List<Strategy> strategies(Sequent sequent, Stage last) {
         List<Strategy> known = Strategy.TABLE.stream()
                 .filter(strategy -> settings.attempts().stream().anyMatch(it -> it.tier() == strategy.tier()))
                 .toList();
@@ -273,7 +222,7 @@ public final class Prover {
         return chosen.isEmpty() ? known.stream().limit(1).toList() : chosen;
     }
 
-    private ProofSearch newSearch(LongConsumer spent) {
+    ProofSearch newSearch(LongConsumer spent) {
         return new ProofSearch(settings, guided, finite, spent);
     }
 
