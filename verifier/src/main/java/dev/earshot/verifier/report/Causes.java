@@ -207,14 +207,15 @@ public final class Causes {
         if (claim.where().line() > 0) {
             return claim.where();
         }
-        return VerdictKind.trace(claim.verdict())
-                .flatMap(Trace::violation)
+        Optional<Trace> run = VerdictKind.trace(claim.verdict());
+        List<Place> open =
+                Explanation.open(claim).stream().map(ObligationReport::where).toList();
+        return run.flatMap(Trace::violation)
                 .map(Violation::where)
                 .map(Place::of)
                 .filter(place -> place.line() > 0)
-                .or(() -> Explanation.open(claim).stream()
-                        .map(ObligationReport::where)
-                        .findFirst())
+                .or(() -> run.flatMap(trace -> ThrowingLine.among(open, trace)))
+                .or(() -> open.stream().findFirst())
                 .orElse(claim.where());
     }
 }
