@@ -208,14 +208,14 @@ public final class Causes {
             return claim.where();
         }
         Optional<Trace> run = VerdictKind.trace(claim.verdict());
-        List<Place> open =
-                Explanation.open(claim).stream().map(ObligationReport::where).toList();
         return run.flatMap(Trace::violation)
                 .map(Violation::where)
                 .map(Place::of)
                 .filter(place -> place.line() > 0)
-                .or(() -> run.flatMap(trace -> ThrowingLine.among(open, trace)))
-                .or(() -> open.stream().findFirst())
+                .or(() -> run.flatMap(trace -> ThrowingLine.of(trace, claim.where())))
+                .or(() -> Explanation.open(claim).stream()
+                        .map(ObligationReport::where)
+                        .findFirst())
                 .orElse(claim.where());
     }
 }

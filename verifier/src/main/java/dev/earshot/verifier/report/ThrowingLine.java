@@ -7,7 +7,7 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Place;
-import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -16,20 +16,26 @@ import org.jspecify.annotations.Nullable;
 /** Finds the line at which a run throws. A trace keeps the exception's text only, so the run is executed again. */
 @NullMarked
 final class ThrowingLine {
+    private static final List<String> LIBRARIES = List.of("java.", "jdk.", "sun.", "dev.earshot.specs.");
+
     private ThrowingLine() {}
 
-    /** The innermost of these lines on the stack of the exception; empty if there is none. */
-    static Optional<Place> among(Collection<Place> lines, Trace run) {
+    /**
+     * The innermost line of the author's code on the stack of the exception. Empty if the run gives no stack.
+     *
+     * @param otherwise for an exception that Earshot throws after that code has returned
+     */
+    static Optional<Place> of(Trace run, Place otherwise) {
         return run.protocol()
                 .map(protocol -> thrown(protocol, run.schedule()))
-                .flatMap(thrown -> Stream.of(thrown.getStackTrace())
-                        .flatMap(frame -> lines.stream().filter(line -> isAt(frame, line)))
-                        .findFirst());
-    }
-
-    /** The place of an obligation has the outer class where the frame has that of the round. */
-    private static boolean isAt(StackTraceElement frame, Place line) {
-        return line.line() == frame.getLineNumber() && line.file().equals(frame.getFileName());
+                .map(Throwable::getStackTrace)
+                .filter(stack -> stack.length > 0)
+                .map(stack -> Stream.of(stack)
+                        .takeWhile(frame -> !frame.getClassName().equals(ThrowingLine.class.getName()))
+                        .filter(frame -> LIBRARIES.stream().noneMatch(frame.getClassName()::startsWith))
+                        .findFirst()
+                        .map(Place::of)
+                        .orElse(otherwise));
     }
 
     private static @Nullable Throwable thrown(Protocol<?> protocol, Schedule schedule) {
