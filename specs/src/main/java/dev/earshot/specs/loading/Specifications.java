@@ -40,7 +40,7 @@ public final class Specifications {
 
     /**
      * A sentence for each specification of an interface that loses to one of a superclass. The author of the superclass
-     * cannot have meant to replace it.
+     * cannot have meant to replace it. There is also one for a process that is itself its only specification.
      */
     public static List<String> leftOut(Class<?> process) {
         Class<?> holder = process;
@@ -48,7 +48,11 @@ public final class Specifications {
             holder = holder.getSuperclass();
         }
         if (holder == null) {
-            return List.of();
+            return Specification.class.isAssignableFrom(process)
+                            && inInterfaces(process).isEmpty()
+                    ? List.of(process.getSimpleName() + " implements Specification itself; those claims are left out"
+                            + " unless you pass it as the specification, so move them to a static nested class")
+                    : List.of();
         }
         Class<?> winner = holder;
         return inInterfaces(process).stream()
