@@ -1,5 +1,7 @@
 package dev.earshot.cli.report;
 
+import dev.earshot.specs.account.Account;
+
 /** How a command ends. The ordinal is the exit code. */
 public enum Exit {
     /** Everything asked holds, at the strength asked. */
@@ -16,6 +18,11 @@ public enum Exit {
     /** The one with this exit code, 0 to 4. */
     public static Exit ofCode(int code) {
         return values()[code];
+    }
+
+    /** How a command ends that has kept this account of the claims. */
+    public static Exit of(Account account) {
+        return ofCode(account.outcome().exitCode());
     }
 
     /** The exit code, 0 to 4. */

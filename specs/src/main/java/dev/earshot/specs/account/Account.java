@@ -1,0 +1,152 @@
+package dev.earshot.specs.account;
+
+import dev.earshot.specs.Spec;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The claims that an author wrote, each with what became of it. Exit codes and test results come from here.
+ *
+ * <p>Every claim is {@link Status#NOT_CHECKED} until something else is recorded, so an engine that forgets a claim
+ * cannot succeed. Definedness and assumptions are no claims of the author: they can make the outcome worse, by
+ * {@link #besides}, but never good. An account is not thread-safe.
+ */
+public final class Account {
+    /** What is claimed. A lemma is a step claim. */
+    public enum Kind {
+        INVARIANT,
+        PROPERTY,
+        STEP,
+        REACHABLE,
+        TERMINATION;
+
+        /** Whether a state or a step of any run can refute it. */
+        public boolean isSafety() {
+            return this != REACHABLE && this != TERMINATION;
+        }
+
+        /** The name in reports, as in {@code invariant}. */
+        public String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * One claim.
+     *
+     * @param why the reason for its status, as a clause; may be empty
+     */
+    public record Entry(String name, Kind kind, Status status, String why) {}
+
+    private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private Outcome rest = Outcome.HOLDS;
+    private boolean needsClaims = true;
+
+    private Account() {}
+
+    /** The claims and terminations of the specification, none of them checked. */
+    public static Account of(Spec<?> spec) {
+        Account account = empty();
+        spec.claims().forEach(claim -> account.add(claim.name(), kindOf(claim)));
+        spec.terminations().forEach(phases -> account.add(phases.name(), Kind.TERMINATION));
+        return account;
+    }
+
+    /** An account without claims, to be filled from a report. */
+    public static Account empty() {
+        return new Account();
+    }
+
+    private static Kind kindOf(Spec.Claim<?> claim) {
+        return switch (claim.kind()) {
+            case INVARIANT -> Kind.INVARIANT;
+            case PROPERTY -> Kind.PROPERTY;
+            case STEP -> Kind.STEP;
+            case REACHABLE -> Kind.REACHABLE;
+        };
+    }
+
+    /** Adds a claim that is not checked yet, unless it is there. */
+    public void add(String claim, Kind kind) {
+        entries.putIfAbsent(claim, new Entry(claim, kind, Status.NOT_CHECKED, ""));
+    }
+
+    /** Whether the author wrote a claim of this name. */
+    public boolean has(String claim) {
+        return entries.containsKey(claim);
+    }
+
+    /** Deselects the claims that the user did not name. No names select all claims. */
+    public void select(Collection<String> named) {
+        for (Entry entry : entries()) {
+            if (!named.isEmpty() && !named.contains(entry.name())) {
+                record(entry.name(), Status.DESELECTED);
+            }
+        }
+    }
+
+    /** Records what became of a claim, without a reason. */
+    public void record(String claim, Status status) {
+        record(claim, status, "");
+    }
+
+    /**
+     * Records what became of a claim, unless a {@linkplain Status later status} is recorded already.
+     *
+     * @throws AssertionError if the author wrote no such claim
+     */
+    public void record(String claim, Status status, String why) {
+        Entry known = entries.get(claim);
+        if (known == null) {
+            throw new AssertionError("\"" + claim + "\" is none of the claims " + entries.keySet());
+        }
+        if (status.compareTo(known.status()) >= 0) {
+            entries.put(claim, new Entry(claim, known.kind(), status, why));
+        }
+    }
+
+    /** Records what became of something that is no claim: definedness, an assumption, a search, an instance. */
+    public void besides(Status status) {
+        rest = rest.and(outcomeOf(status));
+    }
+
+    /** Says that the user's question needs no claim: it is for definedness alone, or just to run the algorithm. */
+    public void allowNoClaims() {
+        needsClaims = false;
+    }
+
+    /** The claims in the order stated, terminations last. */
+    public List<Entry> entries() {
+        return List.copyOf(entries.values());
+    }
+
+    /** The claims that have one of these statuses. */
+    public List<Entry> entries(Status first, Status... more) {
+        return entries.values().stream()
+                .filter(entry -> entry.status() == first || List.of(more).contains(entry.status()))
+                .toList();
+    }
+
+    /** The sum. Claims that are out of scope leave it undecided unless another claim was checked. */
+    public Outcome outcome() {
+        Outcome sum = entries.values().stream()
+                .map(entry -> outcomeOf(entry.status()))
+                .reduce(rest, Outcome::and);
+        if (entries(Status.DESELECTED).size() == entries.size()) {
+            return needsClaims ? sum.and(Outcome.NOTHING_CLAIMED) : sum;
+        }
+        return entries(Status.HOLDS).isEmpty() ? sum.and(Outcome.UNDECIDED) : sum;
+    }
+
+    private static Outcome outcomeOf(Status status) {
+        return switch (status) {
+            case HOLDS, DESELECTED, OUT_OF_SCOPE -> Outcome.HOLDS;
+            case NOT_CHECKED, UNDECIDED -> Outcome.UNDECIDED;
+            case REFUSED -> Outcome.REFUSED;
+            case REFUTED -> Outcome.REFUTED;
+        };
+    }
+}

@@ -1,0 +1,19 @@
+package dev.earshot.specs.account;
+
+/** What became of a claim. Where several engines or runs report on one claim, the later constant wins. */
+public enum Status {
+    /** Nothing has evaluated it. Every claim starts so. */
+    NOT_CHECKED,
+    /** The command never checks claims of its kind, and says so. */
+    OUT_OF_SCOPE,
+    /** The user asked for other claims. */
+    DESELECTED,
+    /** It was evaluated, and holds at the strength of the engine: proved, explored, sampled or reached. */
+    HOLDS,
+    /** It was examined without a result. */
+    UNDECIDED,
+    /** Its code cannot be read, or its premises contradict each other. */
+    REFUSED,
+    /** An executed run violates it. */
+    REFUTED
+}
