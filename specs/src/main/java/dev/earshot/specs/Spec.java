@@ -3,6 +3,7 @@ package dev.earshot.specs;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -520,26 +521,28 @@ public final class Spec<P> {
     /** An assumption, a step claim or a lemma that was just stated. It applies to every round unless it is restricted. */
     public static final class EveryRound {
         private final Consumer<List<Class<?>>> restrict;
+        private final Set<Class<?>> named = new LinkedHashSet<>();
 
         EveryRound(Consumer<List<Class<?>>> restrict) {
             this.restrict = restrict;
         }
 
-        /** Restricts it to these rounds, as in {@code spec.assume(PerRound.noSplit()).in(Vote.class)}. */
+        /** Restricts it to these rounds, as in {@code spec.assume(PerRound.noSplit()).in(Vote.class)}. Calls add up. */
         public void in(Class<?> round, Class<?>... more) {
-            restrict.accept(all(round, more));
+            restrict.accept(added(named, round, more));
         }
     }
 
-    private static List<Class<?>> all(Class<?> first, Class<?>... more) {
-        List<Class<?>> all = new ArrayList<>(List.of(more));
-        all.add(0, first);
-        return List.copyOf(all);
+    private static List<Class<?>> added(Set<Class<?>> named, Class<?> first, Class<?>... more) {
+        named.add(first);
+        named.addAll(List.of(more));
+        return List.copyOf(named);
     }
 
     /** An invariant that was just stated. It holds at the start of every round unless it is restricted. */
     public static final class Invariant {
         private final Consumer<List<Class<?>>> holds;
+        private final Set<Class<?>> named = new LinkedHashSet<>();
 
         Invariant(Consumer<List<Class<?>>> holds) {
             this.holds = holds;
@@ -548,10 +551,10 @@ public final class Spec<P> {
         /**
          * Says that it holds after each execution of these rounds only, at the start of the next one. The state after
          * the last round of a phase starts the next phase, so naming that round also covers the initial state. In a
-         * generic algorithm, qualify the round with the algorithm's name: {@code LastVoting.Decide.class}.
+         * generic algorithm, qualify the round with the algorithm's name: {@code LastVoting.Decide.class}. Calls add up.
          */
         public void after(Class<?> round, Class<?>... more) {
-            holds.accept(all(round, more));
+            holds.accept(added(named, round, more));
         }
     }
 }
