@@ -256,6 +256,13 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
                     throw new ProtocolException(
                             "parameter " + field.getName() + " of " + type.getName() + " is not a final int field");
                 }
+                for (Field other : found) {
+                    if (other.getName().equals(field.getName())) {
+                        String owner = other.getDeclaringClass().getName();
+                        throw new ProtocolException("two parameters have the name " + field.getName() + ", in " + owner
+                                + " and in " + type.getName() + "; values are given by name, so rename one");
+                    }
+                }
                 field.setAccessible(true);
                 found.add(field);
             }
