@@ -1,0 +1,61 @@
+package dev.earshot.specs.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.earshot.specs.Parameter;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AccountTest {
+    private final Spec<Object> spec = new Spec<>(List.of(First.class, Second.class));
+
+    static class First {
+        @Parameter("a threshold")
+        final int t = 0;
+    }
+
+    static class Second extends First {
+        @Parameter("another threshold")
+        final int t = 1;
+    }
+
+    @Test
+    void only_an_account_whose_claims_all_hold_succeeds() {
+        assertThat(Account.of(spec).outcome()).isEqualTo(Outcome.NOTHING_CLAIMED);
+        spec.property("a", g -> true);
+        spec.property("b", g -> true);
+        Account account = Account.of(spec);
+        account.record("a", Status.HOLDS);
+        assertThat(account.outcome()).isEqualTo(Outcome.UNDECIDED);
+        account.select(List.of("a"));
+        assertThat(account.outcome()).isEqualTo(Outcome.HOLDS);
+        account.besides(Status.REFUTED);
+        assertThat(account.outcome()).isEqualTo(Outcome.REFUTED);
+    }
+
+    @Test
+    void a_second_restriction_adds_to_the_first() {
+        Spec.Invariant invariant = spec.invariant("a", g -> true);
+        Spec.EveryRound step = spec.step("b", (before, after) -> true);
+        Spec.EveryRound assumption = spec.assume("c", g -> true);
+        for (Class<?> round : List.of(First.class, Second.class, First.class)) {
+            invariant.after(round);
+            step.in(round);
+            assumption.in(round);
+        }
+
+        assertThat(Wording.rounds(spec, "a")).isEqualTo("after First and Second");
+        assertThat(Wording.rounds(spec, "b")).isEqualTo("in First and Second");
+        assertThat(spec.assumptions().get(0).rounds()).containsExactly(true, true);
+    }
+
+    @Test
+    void two_parameters_of_one_name_are_refused() {
+        assertThatThrownBy(() -> Protocol.parameterTexts(Second.class))
+                .hasMessage("two parameters have the name t, in " + First.class.getName() + " and in "
+                        + Second.class.getName() + "; values are given by name, so rename one");
+    }
+}
