@@ -3,8 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.earshot</groupId>
-    <artifactId>earshot</artifactId>
+    <artifactId>earshot-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../parent</relativePath>
   </parent>
   <artifactId>earshot-cli</artifactId>
   <name>Earshot command line</name>
@@ -26,7 +27,6 @@
     <dependency><groupId>dev.earshot</groupId><artifactId>earshot-specs</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
-    <!-- not managed in the parent, which users' projects import -->
     <dependency>
       <groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version><scope>test</scope>
       <!-- Selenium's Guava brings its own version -->

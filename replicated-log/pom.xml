@@ -3,8 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.earshot</groupId>
-    <artifactId>earshot</artifactId>
+    <artifactId>earshot-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../parent</relativePath>
   </parent>
   <artifactId>earshot-replicated-log</artifactId>
   <name>Earshot replicated-log</name>

@@ -3,8 +3,9 @@
   <modelVersion>4.0.0</modelVersion>
   <parent>
     <groupId>dev.earshot</groupId>
-    <artifactId>earshot</artifactId>
+    <artifactId>earshot-parent</artifactId>
     <version>0.5.0</version>
+    <relativePath>../parent</relativePath>
   </parent>
   <artifactId>earshot-rounds-runtime</artifactId>
   <name>Earshot rounds-runtime</name>
@@ -17,6 +18,10 @@
       <groupId>com.typesafe.akka</groupId><artifactId>akka-cluster-typed_2.13</artifactId>
       <exclusions><exclusion><groupId>org.lmdbjava</groupId><artifactId>lmdbjava</artifactId></exclusion></exclusions>
     </dependency>
+    <!-- these three are named so that users get the tested versions, not the older ones that Akka asks for -->
+    <dependency><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId></dependency>
+    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>

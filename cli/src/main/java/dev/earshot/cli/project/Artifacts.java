@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 /** Earshot's own Maven artifacts, in the file repository that comes with this installation. */
 @NullMarked
 record Artifacts(Path repository) {
-    private static final String PARENT = "earshot";
+    private static final List<String> POMS = List.of("earshot", "earshot-parent");
     private static final String CATALOGUE = "earshot-protocols";
     private static final String SOURCES = "-sources.jar";
     private static final List<String> MODULES = List.of(
@@ -57,7 +57,7 @@ record Artifacts(Path repository) {
      */
     Map<String, byte[]> files() {
         Map<String, byte[]> files = new LinkedHashMap<>();
-        add(files, path(PARENT, ".pom"));
+        POMS.forEach(pom -> add(files, path(pom, ".pom")));
         for (String module : MODULES) {
             List.of(".pom", ".jar", SOURCES).forEach(suffix -> add(files, path(module, suffix)));
         }

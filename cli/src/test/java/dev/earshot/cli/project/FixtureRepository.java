@@ -37,6 +37,7 @@ public final class FixtureRepository {
     public static Path in(Path folder) {
         try {
             put(folder, "earshot", ".pom");
+            put(folder, "earshot-parent", ".pom");
             for (String module : List.of(
                     "specs", "rounds-runtime", "verifier", "protocols", "replicated-log", "cli", "maven-plugin")) {
                 for (String suffix : List.of(".pom", ".jar", "-sources.jar", "-javadoc.jar")) {

@@ -1,5 +1,5 @@
 dependencies {
-    // the versions with which Earshot was tested
+    // the versions of Earshot's modules and of JUnit
     implementation(platform("dev.earshot:earshot:${property("earshotVersion")}"))
     implementation("dev.earshot:earshot-specs")
     @catalogue@

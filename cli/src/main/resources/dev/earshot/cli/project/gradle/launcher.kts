@@ -12,7 +12,7 @@ repositories {
 }
 
 dependencies {
-    runtimeOnly(enforcedPlatform("dev.earshot:earshot:@version@"))
+    runtimeOnly(enforcedPlatform("dev.earshot:earshot-parent:@version@"))
     runtimeOnly("dev.earshot:earshot-cli")
 }
 

@@ -1,6 +1,6 @@
 <dependencyManagement>
   <dependencies>
-    <!-- the versions with which Earshot was tested -->
+    <!-- the versions of Earshot's modules and of JUnit -->
     <dependency>
       <groupId>dev.earshot</groupId>
       <artifactId>earshot</artifactId>

@@ -17,7 +17,7 @@
     <dependencies>
       <dependency>
         <groupId>dev.earshot</groupId>
-        <artifactId>earshot</artifactId>
+        <artifactId>earshot-parent</artifactId>
         <version>@version@</version>
         <type>pom</type>
         <scope>import</scope>
