@@ -1,5 +1,5 @@
 /** A replicated log in which each slot is an instance of a proved protocol. Start at {@link dev.earshot.log}. */
-// Netty and Micrometer are automatic modules; the command line is built later; users need not have JSpecify
+// Micrometer is an automatic module; the command line is built later; users need not have JSpecify
 @SuppressWarnings({"requires-automatic", "module", "exports"})
 open module dev.earshot.log {
     requires transitive dev.earshot.runtime;

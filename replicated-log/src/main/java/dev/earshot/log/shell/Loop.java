@@ -32,6 +32,9 @@ public final class Loop {
     /** After so many steps of each host, other tasks of the thread get their turn. */
     private static final int LOCAL_STEPS = 64;
 
+    /** After so many turns, sockets and timers get theirs. Netty alone would run tasks for up to a second. */
+    static final int TURNS_IN_A_ROW = 32;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     /** The syncs of its hosts that other threads are doing. */
@@ -51,6 +54,7 @@ public final class Loop {
     private final ExecutorService background;
     private final int steps;
     private int ready;
+    private int turnsSinceSelect;
     private boolean isAwake;
     private boolean isDraining;
     private @Nullable Future<?> timer;
@@ -59,12 +63,16 @@ public final class Loop {
     /** A loop whose threads start when they are needed. Only one with sockets can serve channels. */
     public Loop(String name, boolean hasSockets) {
         ThreadFactory own = work -> started(new LoopThread(work, "earshot-log-" + name));
-        group = hasSockets
-                ? new NioEventLoopGroup(1, own, SelectorProvider.provider(), () -> this::select)
-                : new DefaultEventLoop(own);
+        group = hasSockets ? withSockets(own) : new DefaultEventLoop(own);
         events = group.next();
         background = worker(name + "-snapshots");
         steps = hasSockets ? 1 : LOCAL_STEPS;
+    }
+
+    // its successor is not in Netty 4.1, to which the frameworks of some users hold them
+    @SuppressWarnings("deprecation")
+    private EventLoopGroup withSockets(ThreadFactory own) {
+        return new NioEventLoopGroup(1, own, SelectorProvider.provider(), () -> this::select);
     }
 
     /** A further thread, which starts with its first task. The caller shuts it down, and {@link #awaitEnd} waits for it. */
@@ -74,7 +82,12 @@ public final class Loop {
 
     /** Netty's choice between looking at the sockets and sleeping on them. */
     private int select(IntSupplier readyNow, boolean hasTasks) throws Exception {
-        if (hasTasks) {
+        boolean owesTurn = turnsSinceSelect > TURNS_IN_A_ROW;
+        turnsSinceSelect = 0;
+        if (owesTurn) {
+            schedule();
+        }
+        if (hasTasks || owesTurn) {
             return readyNow.get();
         }
         return spin.until(() -> (ready = poll(readyNow)) > 0 || hasJobs()) ? ready : SelectStrategy.SELECT;
@@ -110,7 +123,7 @@ public final class Loop {
 
     /** Whether it serves one host and its sockets, and not a local group. */
     boolean hasSockets() {
-        return group instanceof NioEventLoopGroup;
+        return !(group instanceof DefaultEventLoop);
     }
 
     /** Whether a job waits for the loop. */
@@ -230,6 +243,9 @@ public final class Loop {
 
     private void turn() {
         isAwake = true;
+        if (hasSockets() && ++turnsSinceSelect > TURNS_IN_A_ROW) {
+            return;
+        }
         boolean isBusy = true;
         for (int step = 0; step < steps && isBusy; step++) {
             Job<?> newest = inbox.get();

@@ -16,7 +16,8 @@ import dev.earshot.runtime.tls.TestAuthority;
 import dev.earshot.runtime.tls.Tls;
 import dev.earshot.specs.lockstep.Protocol;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,7 +49,7 @@ class NetworkTest {
 
     private static final Frame FRAME = Samples.frame(List.of(new Message.Wake(1, 2)));
 
-    private final EventLoopGroup loops = new NioEventLoopGroup(1);
+    private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     private final List<Socket> sockets = new ArrayList<>();
 
     @AfterEach

@@ -62,6 +62,7 @@ public record Access(
     private static void requireHandshake(SslContext tls) throws SSLException {
         SslHandler client = SslContextBuilder.forClient()
                 .trustManager(InsecureTrustManagerFactory.INSTANCE)
+                .endpointIdentificationAlgorithm(null)
                 .build()
                 .newHandler(ByteBufAllocator.DEFAULT);
         SslHandler server = tls.newHandler(ByteBufAllocator.DEFAULT);
@@ -79,6 +80,9 @@ public record Access(
             }
         } catch (DecoderException e) {
             throw new SSLException("a handshake with them fails", e);
+        } finally {
+            from.finishAndReleaseAll();
+            to.finishAndReleaseAll();
         }
     }
 

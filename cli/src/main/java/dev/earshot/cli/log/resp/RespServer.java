@@ -12,7 +12,8 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.NetUtil;
@@ -36,7 +37,8 @@ public final class RespServer implements AutoCloseable {
     /** How many connections there may be, and how many bytes of requests and replies they may hold together. */
     record Budget(int connections, long bytes) {}
 
-    private final EventLoopGroup thread = new NioEventLoopGroup(1, new DefaultThreadFactory("earshot-resp", true));
+    private final EventLoopGroup thread = new MultiThreadIoEventLoopGroup(
+            1, new DefaultThreadFactory("earshot-resp", true), NioIoHandler.newFactory());
     private final Set<Connection> connections = new HashSet<>();
     private final Service service;
     private final Access access;
