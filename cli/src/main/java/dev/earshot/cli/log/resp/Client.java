@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Interprets the requests of one connection, and keeps its name and whether it has authenticated. */
+/** Interprets the requests of one connection, and keeps its name, its authentication and its open transaction. */
 final class Client {
     /** An error quotes at most this many bytes of a request. */
     private static final int QUOTED = 128;
@@ -23,11 +23,16 @@ final class Client {
             Step.error("WRONGPASS invalid username-password pair or user is disabled.");
     private static final Step BAD_NAME =
             Step.error("ERR Client names cannot contain spaces, newlines or special characters.");
+    private static final Step IN_TRANSACTION = Step.error("ERR transactions are not supported, so this command has no"
+            + " effect; send DISCARD, then the commands without MULTI");
+    private static final Step ABORTED =
+            Step.error("EXECABORT transactions are not supported, so no command since MULTI had an effect");
 
     private final Service service;
     private final byte @Nullable [] password;
     private final long id;
     private boolean authenticated;
+    private boolean inTransaction;
     private @Nullable String name;
 
     Client(Service service, byte @Nullable [] password, long id) {
@@ -48,12 +53,36 @@ final class Client {
             case "quit" -> new Step.Last(Reply.OK);
             // any web page can make a browser post to a loopback port
             case "post", "host:" -> new Step.Last(Reply.error("ERR Protocol error: this port does not serve HTTP"));
+            default ->
+                inTransaction
+                        ? insideTransaction(command, arguments)
+                        : outsideTransaction(command, words.get(0), arguments);
+        };
+    }
+
+    /**
+     * Every transaction fails as one does in Redis whose commands cannot be queued. MULTI itself succeeds: after an
+     * error some clients would send no end, and others have sent the commands already.
+     */
+    private Step beginTransaction() {
+        inTransaction = true;
+        return OK;
+    }
+
+    private Step insideTransaction(String command, List<byte[]> arguments) {
+        if (command.equals("exec") || (command.equals("discard") && arguments.isEmpty())) {
+            inTransaction = false;
+            return command.equals("exec") ? ABORTED : OK;
+        }
+        return IN_TRANSACTION;
+    }
+
+    private Step outsideTransaction(String command, byte[] spelt, List<byte[]> arguments) {
+        return switch (command) {
             case "auth" -> arguments.isEmpty() ? Step.wrongArity(command) : auth(arguments);
             case "hello" -> hello(arguments);
             default ->
-                authenticated
-                        ? authorised(command, words.get(0), arguments)
-                        : Step.error("NOAUTH Authentication required.");
+                authenticated ? authorised(command, spelt, arguments) : Step.error("NOAUTH Authentication required.");
         };
     }
 
@@ -73,6 +102,8 @@ final class Client {
                         : count == 0 && command.equals("ping")
                                 ? Step.reply(Reply.line("+PONG"))
                                 : Step.wrongArity(command);
+            case "multi" -> count == 0 ? beginTransaction() : Step.wrongArity(command);
+            case "exec", "discard" -> Step.error("ERR " + command.toUpperCase(Locale.ROOT) + " without MULTI");
             case "select" -> count == 1 ? select(arguments.get(0)) : Step.wrongArity(command);
             case "info" ->
                 new Step.Local(() -> Reply.bulk(service.info(keywords(arguments).toList())));
