@@ -4,10 +4,10 @@ import dev.earshot.log.message.Frame;
 
 /** The world of a host. No port calls the host back before it returns. */
 public interface Ports {
-    /** Monotonic nanoseconds from any origin. */
+    /** Monotonic nanoseconds from any origin. They may stand still while the machine is suspended. */
     long now();
 
-    /** The wall clock, in milliseconds since 1970. Only the time in the log comes from it. */
+    /** The wall clock, in milliseconds since 1970. It gives the time in the log, and can end a lease early. */
     long millis();
 
     /** A random number that no other member or start draws. */

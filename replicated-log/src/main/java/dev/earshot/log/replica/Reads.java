@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,20 +26,22 @@ final class Reads {
     private static final class Poll {
         final long number;
         final long askedAt;
+        final long askedAtMillis;
         final boolean asksLease;
         final List<Reading> readings;
         final Map<String, Reply> replies = new HashMap<>();
 
-        Poll(long number, long askedAt, boolean asksLease, List<Reading> readings) {
+        Poll(long number, long askedAt, long askedAtMillis, boolean asksLease, List<Reading> readings) {
             this.number = number;
             this.askedAt = askedAt;
+            this.askedAtMillis = askedAtMillis;
             this.asksLease = asksLease;
             this.readings = readings;
         }
     }
 
-    /** A read that began at this time, when this member had touched this slot. */
-    private record Leased(Reading reading, Poll lease, long beganAt, long touched) {}
+    /** A read that began at this age of the lease, when this member had touched this slot. */
+    private record Leased(Reading reading, Poll lease, long age, long touched) {}
 
     private final Host host;
     private final State state;
@@ -69,13 +72,23 @@ final class Reads {
             since = host.now();
         }
         if (byLease && lease != null) {
-            long now = host.ports.now();
-            leased.add(new Leased(reading, lease, now, window.touched()));
-            wantsLease |= now - lease.askedAt > host.settings.promise() / 2;
+            long age = age(lease);
+            leased.add(new Leased(reading, lease, age, window.touched()));
+            wantsLease |= age > host.settings.promise() / 2;
         } else {
             waiting.add(reading);
             wantsLease |= byLease;
         }
+    }
+
+    /**
+     * The nanoseconds since the question, by the clock that has moved more. The monotonic clock may stand still while
+     * the machine is suspended. The wall clock is rounded, and may be set in either direction.
+     */
+    private long age(Poll asked) {
+        long monotonic = host.ports.now() - asked.askedAt;
+        long wall = TimeUnit.MILLISECONDS.toNanos(Math.abs(host.ports.millis() - asked.askedAtMillis) + 1);
+        return Math.max(monotonic, wall);
     }
 
     void replied(Peer from, Message.Probed probed) {
@@ -90,7 +103,7 @@ final class Reads {
     void step() {
         for (int left = leased.size(); left > 0 && leased.getFirst().touched() <= state.slot; left--) {
             Leased read = leased.removeFirst();
-            if (isConfirmed(read.lease(), true, read.beganAt())) {
+            if (isConfirmed(read.lease(), true, read.age())) {
                 since = host.now();
                 read.reading().ready(state.index);
             } else {
@@ -100,7 +113,7 @@ final class Reads {
         }
         finishPoll();
         if (poll == null && (wantsLease || !waiting.isEmpty())) {
-            Poll next = new Poll(++polls, host.ports.now(), wantsLease, waiting);
+            Poll next = new Poll(++polls, host.ports.now(), host.ports.millis(), wantsLease, waiting);
             next.replies.put(host.name, new Reply(host.disk, window.touched(), Long.MAX_VALUE));
             poll = next;
             waiting = new ArrayList<>();
@@ -121,7 +134,7 @@ final class Reads {
         }
     }
 
-    private boolean isConfirmed(Poll asked, boolean byLease, long at) {
+    private boolean isConfirmed(Poll asked, boolean byLease, long age) {
         Membership.Era era = state.membership.head();
         int count = 0;
         for (Seat voter : era.voters()) {
@@ -129,7 +142,7 @@ final class Reads {
             if (reply != null
                     && reply.disk() == voter.disk()
                     && reply.touched() <= state.slot
-                    && (!byLease || (at - asked.askedAt) * (1 + host.settings.drift()) < reply.promise())) {
+                    && (!byLease || age * (1 + host.settings.drift()) < reply.promise())) {
                 count++;
             }
         }

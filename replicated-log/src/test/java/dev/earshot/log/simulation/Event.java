@@ -41,6 +41,7 @@ public enum Event {
     LOG_CLOSED,
     LOG_OPENED_LATE,
     PAUSE,
+    SUSPEND,
     WALL_CLOCK_JUMP,
     DISK_FAILED,
     DISK_STALLED,

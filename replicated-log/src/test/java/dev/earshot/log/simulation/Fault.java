@@ -20,6 +20,7 @@ enum Fault {
     CLOSED_LOG,
     /** A member runs for a while before it opens its logs. */
     LATE_OPEN,
+    /** A process is stopped for a while, or its machine is suspended. */
     PAUSE,
     /** Clocks run at the extreme rates that the settings allow. */
     DRIFT,

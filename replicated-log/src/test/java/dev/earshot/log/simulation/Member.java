@@ -40,6 +40,8 @@ final class Member implements Ports, SlotObserver {
     private boolean opening;
     private boolean alive = true;
     private long pausedUntil;
+    private long suspendedAt = Long.MAX_VALUE;
+    private long timeSuspended;
     private long timer = Long.MAX_VALUE;
     private boolean willStep;
     private long steps;
@@ -113,6 +115,9 @@ final class Member implements Ports, SlotObserver {
     }
 
     void receive(String from, Frame frame) {
+        if (world.time.now() >= suspendedAt) {
+            return;
+        }
         run(() -> {
             if (!frame.packets().isEmpty()) {
                 world.trace(name(), () -> "<- " + from + " " + Wording.of(frame.packets()));
@@ -158,9 +163,19 @@ final class Member implements Ports, SlotObserver {
         });
     }
 
+    /** A pause in which the monotonic clock stands still, and frames are lost. */
+    void suspend(long duration) {
+        world.trace(name(), () -> "is suspended");
+        world.count(Event.SUSPEND);
+        suspendedAt = Math.min(suspendedAt, world.time.now());
+        pause(duration);
+    }
+
     /** What has piled up comes a little later, so a timer or a client may be first. */
     void resume() {
         pausedUntil = 0;
+        timeSuspended += Math.max(0, world.time.now() - suspendedAt);
+        suspendedAt = Long.MAX_VALUE;
         long delay = 0;
         for (Runnable each : whilePaused) {
             delay += world.random.nextInt(10_000);
@@ -304,7 +319,7 @@ final class Member implements Ports, SlotObserver {
 
     @Override
     public long now() {
-        long age = world.time.now() - born;
+        long age = Math.min(world.time.now(), suspendedAt) - born - timeSuspended;
         return origin + age + (long) (age * machine.drift);
     }
 

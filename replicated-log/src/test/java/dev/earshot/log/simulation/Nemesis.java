@@ -183,7 +183,10 @@ final class Nemesis {
                 }
             }
             case PAUSE -> {
-                if (member != null) {
+                // a wall clock that is set back could hide a suspend, which leases assume not to happen
+                if (member != null && duration % 2 == 0 && !world.scenario.has(Fault.WALL_CLOCK_JUMP)) {
+                    member.suspend(duration);
+                } else if (member != null) {
                     member.pause(duration);
                 }
             }

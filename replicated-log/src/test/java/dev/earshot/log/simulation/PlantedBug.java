@@ -6,8 +6,9 @@ enum PlantedBug {
     LEASE_WITHOUT_BOUND(
             Check.LINEARIZABILITY,
             "replica/Reads",
-            "(at - asked.askedAt) * (1 + host.settings.drift()) < reply.promise()",
+            "age * (1 + host.settings.drift()) < reply.promise()",
             "0 < reply.promise()"),
+    LEASE_OUTLIVES_SUSPEND(Check.LINEARIZABILITY, "replica/Reads", "Math.max(monotonic, wall)", "monotonic"),
     MEMBERSHIP_CHANGED_AT_ONCE(
             Check.AGREEMENT, "replica/Membership", "new Era(slot + Limits.WINDOW,", "new Era(slot + 1,"),
     SESSIONS_MISSING_FROM_SNAPSHOTS(Check.AT_MOST_ONCE, "session/SessionTable", "sessions.put(id, known);", ""),
