@@ -49,6 +49,46 @@ public record Parameters(
     private static final int FEW = 50;
 
     /**
+     * A setting without journals, in which no process is suspected, for programs of release 20329b77.
+     *
+     * @deprecated also give {@code sync} and {@code suspectAfter}
+     */
+    @Deprecated(since = "0.5.0")
+    public Parameters(
+            Protocol<?> protocol,
+            int n,
+            String inputs,
+            Network network,
+            Plan plan,
+            ClockModel speeds,
+            TimeoutPolicy timeout,
+            Closing closing,
+            CatchUp catchUp,
+            Load load,
+            int instances,
+            Duration limit,
+            boolean synchronous,
+            boolean real) {
+        this(
+                protocol,
+                n,
+                inputs,
+                network,
+                plan,
+                speeds,
+                timeout,
+                closing,
+                catchUp,
+                load,
+                instances,
+                limit,
+                synchronous,
+                real,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /**
      * How instances follow each other.
      *
      * @param window how many are under way at most; unlimited with a rate

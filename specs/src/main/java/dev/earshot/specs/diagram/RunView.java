@@ -67,7 +67,14 @@ public record RunView(
 
     /** The run of a trace, without truths. It is executed again for its messages. */
     public static RunView of(Trace trace) {
-        return of(trace, List.of(), false);
+        return of(trace.protocol(), trace, List.of(), false);
+    }
+
+    /** The same for a trace that may not know its algorithm. */
+    static RunView of(Protocol<?> protocol, Trace trace) {
+        List<String> rounds =
+                protocol.rounds().stream().map(Class::getSimpleName).toList();
+        return of(Optional.of(protocol), trace, rounds, false);
     }
 
     /**
@@ -76,11 +83,11 @@ public record RunView(
      * @param rounds the names of the rounds of a phase, for a trace that does not know its algorithm; may be empty
      */
     public static RunView withTruths(Trace trace, List<String> rounds) {
-        return of(trace, rounds, true);
+        return of(trace.protocol(), trace, rounds, true);
     }
 
-    private static RunView of(Trace trace, List<String> rounds, boolean truths) {
-        return trace.protocol()
+    private static RunView of(Optional<Protocol<?>> algorithm, Trace trace, List<String> rounds, boolean truths) {
+        return algorithm
                 .filter(protocol ->
                         trace.violation().filter(Violation::isIndeterminate).isEmpty())
                 .flatMap(protocol -> repeated(protocol, trace, truths))
