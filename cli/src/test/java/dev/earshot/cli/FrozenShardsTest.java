@@ -90,6 +90,14 @@ class FrozenShardsTest {
         assertThat(merged.err()).startsWith(NOTE);
     }
 
+    @Test
+    void those_of_a_compiled_protocol_under_loss_merge_to_the_result_that_their_release_gave() throws IOException {
+        Path frozen = RELEASE.resolveSibling("0.4.0/shards/simulate");
+        copy(frozen);
+
+        assertAsReleased(frozen, ran(folder, MERGE));
+    }
+
     /** The simulated run is made again from its number. Of the one in real time, the shard has the only trace. */
     @ParameterizedTest
     @CsvSource({

@@ -150,8 +150,7 @@ class ArchiveTest {
     }
 
     /** What this build fetched stands in for Maven Central, so that the test needs no network. */
-    @Test
-    void a_new_project_builds_from_an_empty_maven_repository() throws Exception {
+    private void writeSettings() throws IOException {
         Files.writeString(work.resolve("settings.xml"), """
                 <settings>
                   <localRepository>%s</localRepository>
@@ -159,6 +158,11 @@ class ArchiveTest {
                 </settings>
                 """.formatted(
                 work.resolve("empty"), Path.of(System.getProperty("fetched")).toUri()));
+    }
+
+    @Test
+    void a_new_project_builds_from_an_empty_maven_repository() throws Exception {
+        writeSettings();
 
         String output =
                 succeed(work, "earshot new made && mv made moved && cd moved && mvn -B -s ../settings.xml verify");
@@ -167,5 +171,41 @@ class ArchiveTest {
         assertThat(work.resolve("empty/dev/earshot/earshot-verifier/" + VERSION + "/_remote.repositories"))
                 .content()
                 .doesNotContain(">fetched=");
+    }
+
+    @Test
+    void the_bom_chooses_no_library_of_its_users_but_junit() throws IOException {
+        String bom = Files.readString(
+                prefix.resolve("lib/earshot/repository/dev/earshot/earshot/" + VERSION + "/" + NAME + ".pom"));
+
+        assertThat(bom).doesNotContain("<parent>");
+        assertThat(Pattern.compile("(?s)<dependency>.*?<groupId>(.*?)<")
+                        .matcher(bom)
+                        .results()
+                        .map(it -> it.group(1)))
+                .containsOnly("dev.earshot", "org.junit");
+    }
+
+    @Test
+    void an_upgraded_project_gets_the_tested_versions_of_all_libraries() throws Exception {
+        writeSettings();
+        Path released = Path.of("../cli/src/test/resources/releases/0.4.0/project-pom.xml");
+        Files.writeString(
+                Files.createDirectory(work.resolve("made")).resolve("pom.xml"),
+                Files.readString(released)
+                        .replace("earshot-specs", "earshot-replicated-log")
+                        .replaceFirst("(earshot-verifier</artifactId>)\\s*<scope>test</scope>", "$1"));
+
+        succeed(work, "earshot new --upgrade made");
+        succeed(
+                work,
+                "cd made && mvn -B -s ../settings.xml -DincludeScope=runtime -Dmdep.outputFile=jars"
+                        + " org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath");
+
+        assertThat(Stream.of(Files.readString(work.resolve("made/jars")).split(File.pathSeparator, -1))
+                        .map(jar -> Path.of(jar).getFileName().toString()))
+                .anyMatch(jar -> jar.startsWith("netty-handler-4.2."))
+                .anyMatch(jar -> jar.startsWith("jackson-databind-"))
+                .isSubsetOf(prefix.resolve("lib/earshot/lib").toFile().list());
     }
 }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,15 +32,13 @@ class FrozenProgramsTest {
     Path folder;
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FOURTH")
+    @EnumSource(to = "THIRD")
     void a_program_on_the_library_compiles_and_returns_what_it_did(Release release) throws Exception {
         assertReturnsWhatItDid(release, release.compiled());
     }
 
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"FIRST", "FOURTH"})
+    @EnumSource(from = "SECOND", to = "THIRD")
     void class_files_run_without_being_compiled_again(Release release) throws Exception {
         assertReturnsWhatItDid(release, release.file("classes.jar"));
     }
@@ -54,15 +53,16 @@ class FrozenProgramsTest {
     }
 
     @Tag("slow")
-    @Test
-    void a_program_that_picks_a_tier_and_takes_early_advice_returns_what_it_did() throws Exception {
-        for (Path classes : List.of(Release.FOURTH.file("classes.jar"), Release.FOURTH.compiled())) {
+    @ParameterizedTest
+    @CsvSource({"FOURTH, Advised", "FIFTH, Tiers"})
+    void a_program_that_picks_its_tiers_returns_what_it_did(Release release, String name) throws Exception {
+        for (Path classes : List.of(release.file("classes.jar"), release.compiled())) {
             try (URLClassLoader loader = Release.loader(classes)) {
                 Callable<?> program = (Callable<?>)
-                        loader.loadClass("library.Advised").getConstructor().newInstance();
+                        loader.loadClass("library." + name).getConstructor().newInstance();
 
                 assertThat(program.call())
-                        .isEqualTo(Files.readAllLines(Release.FOURTH.file("sources/library/Advised.txt")));
+                        .isEqualTo(Files.readAllLines(release.file("sources/library/" + name + ".txt")));
             }
         }
     }
@@ -77,7 +77,7 @@ class FrozenProgramsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FOURTH")
+    @EnumSource(to = "THIRD")
     void a_compiled_timeout_policy_runs_in_an_experiment(Release release) {
         Answered ran = Answered.in(
                 folder,

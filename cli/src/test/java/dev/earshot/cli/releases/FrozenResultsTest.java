@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FrozenResultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The schemas of 0.3.0 allow what those of 0.2.0 do. */
-    private static final Set<Release> WITH_SCHEMAS = EnumSet.complementOf(EnumSet.of(Release.FOURTH));
+    /** The schemas of 0.3.0 and 0.4.0 allow what those of 0.2.0 do. */
+    private static final Set<Release> WITH_SCHEMAS = EnumSet.range(Release.FIRST, Release.THIRD);
 
     @TempDir
     Path folder;
@@ -47,7 +47,7 @@ class FrozenResultsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FOURTH")
+    @EnumSource(to = "THIRD")
     void an_experiment_folder_compares_with_itself_and_with_a_new_one(Release release) {
         experiment("new", 6);
 
@@ -60,7 +60,7 @@ class FrozenResultsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FOURTH")
+    @EnumSource(to = "THIRD")
     void the_compared_figures_are_those_of_the_stored_summary(Release release) throws IOException {
         JsonNode cell =
                 JSON.readTree(release.file("experiment/summary.json").toFile()).at("/experiment/cells/1");
@@ -91,9 +91,7 @@ class FrozenResultsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"FIRST", "FOURTH"})
+    @EnumSource(from = "SECOND", to = "THIRD")
     void a_folder_is_continued_to_the_bytes_of_a_new_one(Release release) throws IOException {
         Path old = release.copy("experiment", folder);
 
@@ -192,6 +190,27 @@ class FrozenResultsTest {
         assertThat(fields(JSON.readTree(ran.out())))
                 .contains(".reports[].claims[].verdict.diagnosis.paste[] STRING")
                 .containsAll(fields(stored));
+        assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
+    }
+
+    @Tag("slow")
+    @Test
+    void the_report_of_a_run_that_throws_has_all_the_fields_that_it_had() throws IOException {
+        JsonNode stored = JSON.readTree(Release.FIFTH.file("report.json").toFile());
+
+        Answered ran = Answered.in(
+                folder,
+                "verify",
+                "library.Shares",
+                "--cases",
+                10,
+                "--format",
+                "json",
+                "--classpath",
+                Release.FIFTH.file("classes.jar"));
+
+        assertThat(ran.exit()).isEqualTo(1);
+        assertThat(fields(JSON.readTree(ran.out()))).containsAll(fields(stored));
         assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
     }
 

@@ -51,7 +51,8 @@ class FrozenTracesTest {
         "THIRD, verify-MajorityVote-agreement, 1",
         "THIRD, simulate-LastVoting, 0",
         "THIRD, tagged-LastVoting, 0",
-        "FOURTH, verify-Levels-never-fired, 2"
+        "FOURTH, verify-Levels-never-fired, 2",
+        "FIFTH, verify-Shares-every-operation-is-defined, 1"
     })
     void other_traces_replay_without_a_migration(Release release, String name, int exit) throws IOException {
         Answered ran = Answered.in(

@@ -21,7 +21,8 @@ enum Release {
     FIRST("8e09b3b"),
     SECOND("20329b77"),
     THIRD("0.2.0"),
-    FOURTH("0.3.0");
+    FOURTH("0.3.0"),
+    FIFTH("0.4.0");
 
     private static final Map<Release, Path> COMPILED = new ConcurrentHashMap<>();
 
