@@ -14,6 +14,7 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.validation.PremiseCheck;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,6 +79,8 @@ public record Reasons(List<Refusal> refusals, List<Reason> claims, List<String> 
         Session session = new Session(system, prover);
         try (Workers workers = new Workers(options.threads(), progress::at)) {
             List<Obligation> obligations = session.obligations();
+            new PremiseCheck<>(protocol, reading.read().orElseThrow(), stated, system, obligations)
+                    .run(reading.constants(), options.validationSeed(), options.validationCases(), prover::isCancelled);
             List<Optional<Set<String>>> used =
                     workers.all(obligations, Obligation::name, obligation -> used(session, obligation));
             return new Explained(system, obligations, used).reasons();

@@ -4,6 +4,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.classes.ReachableCode;
+import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
@@ -15,6 +16,7 @@ import dev.earshot.verifier.validation.BranchCases;
 import dev.earshot.verifier.validation.BranchCases.Reached;
 import dev.earshot.verifier.validation.Forms;
 import dev.earshot.verifier.validation.Part;
+import dev.earshot.verifier.validation.PremiseCheck;
 import dev.earshot.verifier.validation.Validator;
 import dev.earshot.verifier.validation.Way;
 import java.util.ArrayList;
@@ -47,6 +49,10 @@ final class Translation<P extends RoundProcess<?, ?>> {
     private final Scheduler scheduler;
     private final List<Future<List<Validated>>> parts = new ArrayList<>();
     private Optional<Future<Gaps>> forms = Optional.empty();
+    private Optional<Future<Steps>> premises = Optional.empty();
+
+    /** On how many executed steps the premises held. */
+    private record Steps(int count) {}
 
     /** How what was read was compared with the running code, and what a reader should know of that. */
     record Compared(Report.Validation validation, List<String> notes) {}
@@ -91,6 +97,23 @@ final class Translation<P extends RoundProcess<?, ?>> {
                         .toList())));
     }
 
+    /** Queues the tasks, and the check of the premises of these obligations of the system. */
+    void start(TransitionSystem system, List<Obligation> obligations) {
+        start();
+        if (premises.isEmpty()) {
+            premises = Optional.of(scheduler.later(
+                    "validation of the premises",
+                    () -> steps(new PremiseCheck<>(protocol, read, proved, system, obligations))));
+        }
+    }
+
+    private Steps steps(PremiseCheck<P> check) {
+        int cases = options.validationCases();
+        long seed = options.validationSeed();
+        return results.of(Steps.class, () -> List.of(code.ofRuns(), check.formulas(), cases, seed))
+                .orElse(() -> new Steps(check.run(code.ofRuns().constants(), seed, cases, scheduler::isCancelled)));
+    }
+
     private Gaps gaps(Forms.Equivalence part) {
         return results.of(Gaps.class, () -> List.of(part, options.proving()))
                 .orElse(() -> new Gaps(
@@ -115,6 +138,7 @@ final class Translation<P extends RoundProcess<?, ?>> {
                     + " code, since a constructor does not accept their values; more cases make up for that");
         }
         notes.addAll(Workers.result(forms.orElseThrow()).notes());
+        premises.ifPresent(Workers::result);
         List<String> missed = new ArrayList<>();
         all.forEach(each -> missed.addAll(each.missed()));
         int passedOver = sum(all, Reached::passedOver);

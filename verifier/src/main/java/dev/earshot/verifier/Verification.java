@@ -139,10 +139,11 @@ final class Verification<P extends RoundProcess<?, ?>> {
     /**
      * Runs the graph.
      *
-     * @param crossChecks queues other tasks for the threads that the proofs leave idle
+     * @param translation has other tasks for the threads that the proofs leave idle
      * @throws Disagreement if a run breaks a claim that was proved
      */
-    Verdicts verdicts(Runnable crossChecks) {
+    Verdicts verdicts(Translation<P> translation) {
+        Runnable crossChecks = () -> translation.start(system, obligations);
         Guess guess = new Guess();
         Optional<Map<Obligation, Decision>> attempted = options.quick() ? Optional.empty() : guess.attempt(crossChecks);
         if (attempted.isPresent() && isProved(attempted.get(), each -> true)) {

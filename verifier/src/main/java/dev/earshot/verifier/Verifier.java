@@ -190,7 +190,7 @@ public final class Verifier {
         try {
             verdicts = new Verification<>(
                             protocol, reading.read().orElseThrow(), system, code, options, results, scheduler, progress)
-                    .verdicts(translation::start);
+                    .verdicts(translation);
         } catch (AssertionError e) {
             // if the code was misread, report that error, since it caused this one
             translation.await();

@@ -8,7 +8,7 @@ import dev.earshot.verifier.diagnosis.Example;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.Origin;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Settings;
@@ -116,7 +116,7 @@ public final class Adviser {
 
     private Finding unread(Open open) {
         int round = open.obligation().round();
-        boolean isOutput = open.obligation().name().startsWith(Obligations.OUTPUT);
+        boolean isOutput = Origin.of(open.obligation()) == Origin.OUTPUT;
         return new Step(
                         "the code is outside the Java that verify reads, and no run was found in which it throws",
                         isOutput

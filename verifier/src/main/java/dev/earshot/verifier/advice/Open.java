@@ -4,7 +4,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
-import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.Origin;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -60,7 +60,8 @@ record Open(TransitionSystem system, Obligation obligation) {
     /** Whether it is about the initial state, which no invariant restricts. */
     boolean isInitial() {
         return kind() == Obligation.Kind.INITIAL
-                || Stream.of(Obligations.INIT + " ", "given \"").anyMatch(obligation.name()::startsWith);
+                || Origin.of(obligation) == Origin.INIT
+                || Origin.of(obligation) == Origin.GIVEN;
     }
 
     Optional<GoodRounds> termination() {

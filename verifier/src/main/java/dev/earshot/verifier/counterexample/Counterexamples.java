@@ -24,8 +24,7 @@ import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligation.Kind;
-import dev.earshot.verifier.obligation.Obligations;
-import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.obligation.Origin;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.RoundRelation;
@@ -135,15 +134,13 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             return new Execution.Undefined("it is false for the parameters " + parameters
                     + ", with which no process can be made: " + e.getMessage() + "; a constraint can exclude them");
         }
-        boolean isWaiting = obligation.name().startsWith(Obligations.ENOUGH + " ");
-        boolean isOfInit = obligation.name().startsWith(Obligations.INIT + " ")
-                && system.initial().defined().stream().anyMatch(each -> isAbout(obligation, each));
-        if (obligation.kind() == Kind.IN_RANGE || isOfInit || isWaiting || isAboutCondition(obligation)) {
-            String state = obligation.name().startsWith("given \"")
-                    ? "an initial state"
-                    : "a state that satisfies the invariants";
+        Origin origin = Origin.of(obligation);
+        if (obligation.kind() == Kind.IN_RANGE || !isExecuted(origin)) {
+            String state = origin == Origin.GIVEN ? "an initial state" : "a state that satisfies the invariants";
             return new Execution.Undefined(
-                    isOfInit ? "it is false for some inputs" : "it is false in " + state + ", of " + group(decoding));
+                    origin == Origin.INIT
+                            ? "it is false for some inputs"
+                            : "it is false in " + state + ", of " + group(decoding));
         }
         Optional<Definedness> overflow = overflow(obligation, structure);
         if (overflow.isPresent()) {
@@ -154,8 +151,7 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         boolean initial = obligation.kind() == Kind.INITIAL;
         RoundRelation relation = system.rounds().get(obligation.round());
         int round = initial ? 0 : decoding.phase() * system.rounds().size() + obligation.round();
-        boolean steps =
-                assumesRound(obligation) || !initial && obligation.kind() != Kind.FOLLOWS && !isAboutState(obligation);
+        boolean steps = !initial && obligation.kind() != Kind.FOLLOWS && !isAboutState(origin);
         Schedule schedule = new Schedule(
                 protocol.type().getName(),
                 parameters,
@@ -167,11 +163,12 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         return run(obligation, relation, decoding, protocol, schedule);
     }
 
-    /** Whether it is about the code of a constraint, an assumption or a condition, which is not run here. */
-    private static boolean isAboutCondition(Obligation obligation) {
-        return obligation.kind() == Kind.DEFINED
-                && Stream.of("constraint", "given", "assumption", "enforced", "condition")
-                        .anyMatch(kind -> obligation.name().startsWith(kind + " \""));
+    /** Whether a step in lock-step runs that code on the state of the model. */
+    private static boolean isExecuted(Origin origin) {
+        return switch (origin) {
+            case CONSTRAINT, INIT, GIVEN, ASSUMPTION, CONDITION, ENFORCED, ENOUGH -> false;
+            case OUTPUT, SEND, STATE_CLAIM, START, UPDATE, STEP_CLAIM, STATEMENT -> true;
+        };
     }
 
     private static String group(StructureReader decoding) {
@@ -182,16 +179,8 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
         return operation.where().equals(obligation.where()) && obligation.name().contains(operation.what());
     }
 
-    /** Whether its hypotheses say what the round does, as those for the code of a step claim do. */
-    private boolean assumesRound(Obligation obligation) {
-        return obligation.consistent().contains(new Premises(system).relationOf(obligation.round()));
-    }
-
-    private static boolean isAboutState(Obligation obligation) {
-        boolean ofClaim =
-                obligation.name().startsWith("claim \"") || obligation.name().startsWith("start \"");
-        boolean ofOutput = obligation.name().startsWith(Obligations.OUTPUT + " ");
-        return obligation.kind() == Kind.DEFINED && (ofClaim || ofOutput);
+    private static boolean isAboutState(Origin origin) {
+        return origin == Origin.STATE_CLAIM || origin == Origin.START || origin == Origin.OUTPUT;
     }
 
     private static dev.earshot.specs.lockstep.Moment moment(StructureReader decoding, int round) {

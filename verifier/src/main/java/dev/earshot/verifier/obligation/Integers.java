@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -34,8 +33,6 @@ final class Integers {
 
     private static final String WITHIN = " is within ";
     private static final String LIMITS = "what engines accept";
-    private static final Pattern LABEL =
-            Pattern.compile(".+" + WITHIN + "((?i:byte|short|int|integer|long)|" + LIMITS + ")");
 
     /** That the values of a function are in a range that ends at {@code largest}. */
     private record Range(Function function, long largest, Labelled premise) {}
@@ -79,7 +76,7 @@ final class Integers {
     }
 
     /** The sequent with the ranges whose ends its constants reach. */
-    Sequent withRanges(Obligation.Kind kind, Sequent sequent) {
+    private Sequent withRanges(Obligation.Kind kind, Sequent sequent) {
         // a goal about overflow brings the ranges that it needs
         long largest = kind == Obligation.Kind.IN_RANGE
                 ? 0
@@ -100,9 +97,16 @@ final class Integers {
         return new Sequent(sequent.name(), hypotheses, sequent.goal());
     }
 
-    /** Whether the premise is one that {@link #withRanges} adds. */
-    static boolean isRange(Labelled premise) {
-        return LABEL.matcher(premise.label()).matches();
+    /** The sequents of an obligation, each with its ranges. */
+    Alternatives withRanges(Origin origin, Obligation.Kind kind, List<Sequent> sequents) {
+        List<Sequent> ranged =
+                sequents.stream().map(each -> withRanges(kind, each)).toList();
+        List<Labelled> added = ranges.stream()
+                .map(Range::premise)
+                .filter(range ->
+                        ranged.stream().anyMatch(each -> each.hypotheses().contains(range)))
+                .toList();
+        return new Alternatives(origin, ranged, added);
     }
 
     private long largestConstant(Term formula) {

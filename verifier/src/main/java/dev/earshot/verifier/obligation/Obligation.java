@@ -65,7 +65,7 @@ public record Obligation(
 
     /** Copies the lists. */
     public Obligation {
-        alternatives = List.copyOf(alternatives);
+        alternatives = alternatives instanceof Alternatives ? alternatives : List.copyOf(alternatives);
         consistent = List.copyOf(consistent);
     }
 }

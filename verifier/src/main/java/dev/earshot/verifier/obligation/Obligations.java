@@ -15,12 +15,9 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation.Kind;
 import dev.earshot.verifier.transition.CodePlace;
-import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GoodRounds;
-import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance;
-import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
@@ -32,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -51,22 +49,8 @@ public final class Obligations {
     /** The name of the claim that no operation fails. */
     public static final String DEFINEDNESS = "every operation is defined";
 
-    /** The name that obligations use for the code that makes a process and its initial state. */
-    public static final String INIT = "init";
-
-    /** The name that obligations use for the code that gives the result of a process. */
-    public static final String OUTPUT = "output()";
-
-    /** The name that obligations use for the code that says whether a round has heard enough. */
-    public static final String ENOUGH = "enough()";
-
     /** How the goal for an author's heard-of sets is labelled, before their place. */
     public static final String GIVEN_SETS = "the heard-of sets given at ";
-
-    /** What follows the name of an invariant in the label of its reading at the end of a round. */
-    static final String AFTER = ", after";
-
-    private static final int TRIES = 64;
 
     /** The smallest groups for which an assumption may be possible, tried in order. */
     private static final int LARGEST_SMALLEST_GROUP = 4;
@@ -74,6 +58,7 @@ public final class Obligations {
     private final TransitionSystem system;
     private final Premises premises;
     private final Integers integers;
+    private final Operations operations;
     private final List<Obligation> obligations = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
 
@@ -81,6 +66,7 @@ public final class Obligations {
         this.system = system;
         this.premises = new Premises(system);
         this.integers = new Integers(system);
+        this.operations = new Operations(system, premises, integers, this::add);
     }
 
     /** All obligations, in the order in which reports show them. */
@@ -90,7 +76,7 @@ public final class Obligations {
         made.assumptions();
         made.premises.lemmas().forEach(made::lemma);
         made.premises.invariants().forEach(made::invariant);
-        made.definedness();
+        made.operations.ofOthers();
         system.claims().forEach(made::claim);
         system.terminations().forEach(made::termination);
         return List.copyOf(made.obligations);
@@ -99,7 +85,7 @@ public final class Obligations {
     /** The obligations that the operations of the code and of the claims do not fail. */
     public static List<Obligation> ofOperations(TransitionSystem system) {
         Obligations made = new Obligations(system);
-        made.definedness();
+        made.operations.ofOthers();
         return List.copyOf(made.obligations);
     }
 
@@ -108,12 +94,14 @@ public final class Obligations {
      * premises, since their constants blind the search for a group that satisfies these; but they may contradict them.
      */
     public static List<Labelled> ranges(Obligation obligation) {
-        return obligation.alternatives().stream()
-                .flatMap(sequent -> sequent.hypotheses().stream())
-                .filter(premise ->
-                        Integers.isRange(premise) && !obligation.consistent().contains(premise))
-                .distinct()
-                .toList();
+        return obligation.alternatives() instanceof Alternatives made ? made.ranges() : List.of();
+    }
+
+    /** The obligation with other sequents, and the same origin. */
+    public static Obligation rewritten(Obligation it, UnaryOperator<Sequent> change) {
+        Alternatives changed = new Alternatives(
+                Origin.of(it), it.alternatives().stream().map(change).toList(), ranges(it));
+        return new Obligation(it.kind(), it.claim(), it.name(), it.where(), it.round(), changed, it.consistent());
     }
 
     private int next(int round) {
@@ -132,14 +120,23 @@ public final class Obligations {
             int round,
             List<Sequent> alternatives,
             List<Labelled> consistent) {
-        String unique = name;
+        add(new Obligation(
+                kind,
+                claim,
+                name,
+                where,
+                round,
+                integers.withRanges(Origin.STATEMENT, kind, alternatives),
+                consistent));
+    }
+
+    private void add(Obligation it) {
+        String unique = it.name();
         for (int i = 2; !names.add(unique); i++) {
-            unique = name + " (" + i + ")";
+            unique = it.name() + " (" + i + ")";
         }
-        List<Sequent> ranged = alternatives.stream()
-                .map(sequent -> integers.withRanges(kind, sequent))
-                .toList();
-        obligations.add(new Obligation(kind, claim, unique, where, round, ranged, consistent));
+        obligations.add(new Obligation(
+                it.kind(), it.claim(), unique, it.where(), it.round(), it.alternatives(), it.consistent()));
     }
 
     private void add(
@@ -167,7 +164,7 @@ public final class Obligations {
         if (kind != Kind.FOLLOWS) {
             usable.addAll(premises.lemmasFor(stated, round));
         }
-        usable.removeIf(premises.leftOutBy(stated));
+        usable.removeIf(premises.leftOutBy(stated, round));
         Sequent sequent = premises.sequent(name, usable, stated.name(), goal);
         add(kind, claim, name, stated.where(), round, List.of(sequent), premises.sinceStart(given, goal));
     }
@@ -181,12 +178,7 @@ public final class Obligations {
         start.add(premises.initialState());
         for (StatedClaim given : premises.stated()) {
             StatedClaim.At at = given.at().get(0);
-            for (Definedness each : at.defined()) {
-                String name = holder("given", given.name()) + " is defined at " + each.where() + ": " + each.what();
-                Sequent sequent = new Sequent(name, start, new Labelled(each.what(), each.closed()));
-                Kind kind = each.isInRange() ? Kind.IN_RANGE : Kind.DEFINED;
-                add(kind, DEFINEDNESS, name, each.where(), 0, List.of(sequent), start);
-            }
+            operations.ofGiven(given, start);
             start.add(new Labelled(given.name(), at.formula()));
             String name = "possible initially: " + given.name();
             Sequent sequent = new Sequent(name, start, new Labelled(given.name(), Literal.TRUE));
@@ -356,153 +348,6 @@ public final class Obligations {
         }
     }
 
-    private void definedness() {
-        List<Labelled> start = premises.constants();
-        for (Definedness each : system.initial().defined()) {
-            defined(each, INIT, 0, start);
-        }
-        for (RoundRelation relation : system.rounds()) {
-            for (Definedness each : relation.defined()) {
-                String holder = relation.isOfOutput(each) ? OUTPUT : relation.name();
-                int round = relation.index();
-                defined(
-                        relation.isOfOutput(each) ? each : integers.inEndedRounds(round, each),
-                        holder,
-                        round,
-                        relation.isBeforeHearing(each) ? premises.sending(round) : premises.receiving(round));
-            }
-            relation.waiting()
-                    .ifPresentOrElse(
-                            waiting -> waiting.forEach(each -> waiting(each, relation)),
-                            () -> unread(ENOUGH + " of " + relation.name(), relation));
-        }
-        system.rounds().stream()
-                .filter(relation -> !relation.isOutputRead())
-                .findFirst()
-                .ifPresent(relation -> unread(OUTPUT, relation));
-        for (StatedClaim claim : system.claims()) {
-            for (StatedClaim.At at : claim.at()) {
-                boolean isStep = claim.kind() == StatedClaim.Kind.STEP;
-                for (Definedness each : at.defined()) {
-                    defined(
-                            isStep ? integers.inEndedRounds(at.round(), each) : each,
-                            holder("claim", claim.name()),
-                            at.round(),
-                            isStep ? acrossRound(at.round()) : premises.at(at.round()));
-                }
-            }
-        }
-        for (GoodRounds chain : system.terminations()) {
-            chain.start().ifPresent(claim -> stateDefined(claim, "start"));
-            for (GoodRounds.Link link : chain.links()) {
-                link.conditions().forEach(condition -> stateDefined(condition, "condition"));
-                reachedDefined(link.reached());
-            }
-        }
-        conditionsDefined();
-    }
-
-    /** The runtime calls {@code enough} after each message, once the enforced condition holds. */
-    private void waiting(Definedness each, RoundRelation relation) {
-        int round = relation.index();
-        boolean assumes =
-                system.assumptions().stream().anyMatch(it -> it.at(round).isPresent());
-        // without assumptions, a proof for a whole round covers every part of it
-        boolean isShown = !assumes
-                && relation.defined().stream()
-                        .map(known -> Terms.implies(known.condition(), each.condition()))
-                        .anyMatch(implication -> Tautology.isFound(implication, TRIES));
-        if (!isShown) {
-            Var p = each.process().orElseThrow();
-            Term condition = system.enforced()
-                    .map(enforced -> Terms.implies(enforced.allows(p, round), each.condition()))
-                    .orElse(each.condition());
-            defined(
-                    integers.inEndedRounds(round, each.with(condition)),
-                    ENOUGH + " of " + relation.name(),
-                    round,
-                    premises.waiting(round));
-        }
-    }
-
-    /** The obligation that unreadable code does not throw. */
-    private void unread(String code, RoundRelation relation) {
-        add(Kind.DEFINED, DEFINEDNESS, code + " is defined", relation.where(), relation.index(), List.of(), List.of());
-    }
-
-    /** Constraints are evaluated in order, each where those before it hold; assumptions and the like in every state. */
-    private void conditionsDefined() {
-        List<Labelled> given = premises.processes();
-        List<StatedClaim> constraints = new ArrayList<>(system.constraints());
-        constraints.removeAll(premises.stated());
-        for (StatedClaim constraint : constraints) {
-            for (StatedClaim.At at : constraint.at()) {
-                at.defined().forEach(each -> defined(each, holder("constraint", constraint.name()), 0, given));
-                given.add(new Labelled(constraint.name(), at.formula()));
-            }
-        }
-        system.assumptions().forEach(assumption -> stateDefined(assumption, "assumption"));
-        system.enforced().ifPresent(enforced -> {
-            for (StatedClaim.At at : enforced.at()) {
-                for (Definedness each : at.defined()) {
-                    Definedness closed = each.with(enforced.closed(each.closed()));
-                    defined(closed, holder("enforced", enforced.name()), at.round(), premises.at(at.round()));
-                }
-            }
-        });
-    }
-
-    private static String holder(String kind, String name) {
-        return kind + " \"" + name + "\"";
-    }
-
-    /** Whether it is true of the state or not, its code does not throw. */
-    private void stateDefined(StatedClaim claim, String kind) {
-        for (StatedClaim.At at : claim.at()) {
-            at.defined()
-                    .forEach(each -> defined(each, holder(kind, claim.name()), at.round(), premises.at(at.round())));
-        }
-    }
-
-    /** The code of a good round's claim does not throw where the claim holds. */
-    private void reachedDefined(StatedClaim claim) {
-        for (StatedClaim.At at : claim.at()) {
-            List<Labelled> given = premises.at(at.round());
-            given.add(new Labelled(claim.name(), at.formula()));
-            at.defined().forEach(each -> defined(each, "claim \"" + claim.name() + "\"", at.round(), given));
-        }
-    }
-
-    private void defined(Definedness each, String holder, int round, List<Labelled> given) {
-        if (each.closed() == Literal.TRUE) {
-            return;
-        }
-        Kind kind = each.isInRange() ? Kind.IN_RANGE : Kind.DEFINED;
-        String name = holder + (each.isInRange() ? " does not overflow at " : " is defined at ") + each.where() + ": "
-                + each.what();
-        add(
-                kind,
-                DEFINEDNESS,
-                name,
-                each.where(),
-                round,
-                given,
-                each.what(),
-                integers.inBegunRounds(round, each).closed());
-    }
-
-    /** What is true across a round, the invariants at its end included. */
-    private List<Labelled> acrossRound(int round) {
-        List<Labelled> given = premises.stepping(round);
-        for (StatedClaim invariant : premises.invariants()) {
-            invariant
-                    .at(next(round))
-                    .ifPresent(
-                            at -> given.add(new Labelled(invariant.name() + AFTER, system.after(round, at.formula()))));
-        }
-        return given;
-    }
-
     private void claim(StatedClaim claim) {
         for (StatedClaim.At at : claim.isLemma() ? List.<StatedClaim.At>of() : claim.at()) {
             int round = at.round();
@@ -524,7 +369,7 @@ public final class Obligations {
                             "across " + name,
                             claim,
                             round,
-                            acrossRound(round),
+                            premises.across(round),
                             Witnessed.goal(claim, at));
                 case CONSTRAINT, ASSUMPTION, INVARIANT, INVARIANT_SINCE_START, REACHABLE, CONDITION, REACHED -> {}
             }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -180,6 +181,20 @@ public final class Premises {
         return premises;
     }
 
+    /** What is true across a round, the invariants at its end included. */
+    List<Labelled> across(int round) {
+        List<Labelled> premises = stepping(round);
+        invariants().forEach(invariant -> atEnd(invariant, round).ifPresent(premises::add));
+        return premises;
+    }
+
+    /** The reading of an invariant at the end of a round, if it is stated there. */
+    public Optional<Labelled> atEnd(StatedClaim invariant, int round) {
+        return invariant
+                .at((round + 1) % system.rounds().size())
+                .map(at -> new Labelled(invariant.name() + ", after", system.after(round, at.formula())));
+    }
+
     /** What a round does, as a formula. */
     public Labelled relationOf(int round) {
         return new Labelled("round " + relation(round).name(), relation(round).formula());
@@ -232,19 +247,18 @@ public final class Premises {
     }
 
     /** Whether a premise is an invariant or a lemma that the author leaves out of the proof of the claim. */
-    Predicate<Labelled> leftOutBy(StatedClaim claim) {
-        Set<Labelled> before = new HashSet<>();
-        Set<String> after = new HashSet<>();
+    Predicate<Labelled> leftOutBy(StatedClaim claim, int round) {
+        Set<Labelled> out = new HashSet<>();
         for (StatedClaim other : system.claims()) {
             if ((other.isInvariant() || other.isLemma())
                     && !claim.guidance().uses(other.name())
                     && !other.equals(claim)) {
                 // by formula too, since a claim of a good round may have the name of an invariant
-                other.at().forEach(at -> before.add(new Labelled(other.name(), at.formula())));
-                after.add(other.name() + Obligations.AFTER);
+                other.at().forEach(at -> out.add(new Labelled(other.name(), at.formula())));
+                atEnd(other, round).ifPresent(out::add);
             }
         }
-        return premise -> before.contains(premise) || after.contains(premise.label());
+        return out::contains;
     }
 
     /** The relation of the round with this place in the phase. */

@@ -12,8 +12,9 @@ import java.util.TreeSet;
  *
  * @param integers in increasing order
  * @param texts in increasing order
+ * @param isExtreme whether groups are tiny, and most integers are at the ends of their types
  */
-record Aims(List<Long> integers, List<String> texts) {
+record Aims(List<Long> integers, List<String> texts, boolean isExtreme) {
     /**
      * What the terms mention, and what their class files do.
      *
@@ -36,13 +37,18 @@ record Aims(List<Long> integers, List<String> texts) {
                 texts.add((String) constant);
             }
         }
-        return new Aims(List.copyOf(integers), List.copyOf(texts));
+        return new Aims(List.copyOf(integers), List.copyOf(texts), false);
     }
 
     /** The same with the integers that nearly all code mentions, so that most statements have the same aims. */
     Aims withSmallIntegers() {
         TreeSet<Long> more = new TreeSet<>(integers);
         more.addAll(List.of(-1L, 0L, 1L, 2L, 3L));
-        return new Aims(List.copyOf(more), texts);
+        return new Aims(List.copyOf(more), texts, isExtreme);
+    }
+
+    /** The same for cases with extreme values. */
+    Aims extreme() {
+        return new Aims(integers, texts, true);
     }
 }

@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
  */
 final class Drawing {
     static final int LARGEST_SMALL_N = 6;
+    private static final int LARGEST_EXTREME_N = 3;
     private static final int LARGEST_N = 300;
     private static final int FEW = 4;
     private static final long[] ENDS = {
@@ -50,9 +51,11 @@ final class Drawing {
         this.aims = aims;
         this.random = random;
         int kind = random.nextInt(20);
-        this.style = kind < 9
-                ? Style.SMALL
-                : kind < 14 ? Style.AIMED : kind < 16 ? Style.POWERS : kind < 17 ? Style.ENDS : Style.MIXED;
+        this.style = aims.isExtreme() && random.nextBoolean()
+                ? Style.ENDS
+                : kind < 9
+                        ? Style.SMALL
+                        : kind < 14 ? Style.AIMED : kind < 16 ? Style.POWERS : kind < 17 ? Style.ENDS : Style.MIXED;
         int size = 1 + random.nextInt(FEW);
         for (int i = 0; i < size; i++) {
             recurring.add(basic(style));
@@ -89,7 +92,7 @@ final class Drawing {
     /** How many processes: few, or so many that what is written for few shows. */
     int n(boolean large) {
         if (!large) {
-            return 1 + random.nextInt(LARGEST_SMALL_N);
+            return 1 + random.nextInt(aims.isExtreme() ? LARGEST_EXTREME_N : LARGEST_SMALL_N);
         }
         List<Long> mentioned = aims.integers().stream()
                 .filter(each -> each >= LARGEST_SMALL_N && each < LARGEST_N)

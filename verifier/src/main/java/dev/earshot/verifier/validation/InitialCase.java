@@ -23,6 +23,9 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
     private final TransitionSystem system;
     private final World world;
     private final Compared comparison;
+    private final List<Object> inputs = new ArrayList<>();
+    private final List<P> processes = new ArrayList<>();
+    private Structure tossed;
 
     InitialCase(Protocol<P> protocol, List<TransitionSystem> forms, World world, Compared comparison) {
         this.protocol = protocol;
@@ -42,10 +45,9 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
      *     parameters
      */
     boolean compare() {
-        List<Object> inputs = new ArrayList<>();
         Choices choices =
                 new Choices(system.initial().process(), system.initial().coins(), world);
-        Structure known = before(inputs);
+        Structure known = before();
         List<States.Step> steps = new ArrayList<>();
         for (TransitionSystem form : forms) {
             InitialState initial = form.initial();
@@ -53,11 +55,15 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
             steps.add(States.Step.of(form, own, own.made(known, List.of()), initial.updates(), world));
         }
         comparison.look(Root.Stage.INIT, 0, steps.get(0).before());
+        tossed = steps.get(0).before();
         boolean constantsFit = true;
         for (int p : world.watched) {
             ProcessHost<P> host = protocol.host(world.n, Pid.of(p), world::coordinator, choices.coins());
             Object input = inputs.get(p);
             Throwable thrown = Compared.thrownBy(() -> host.init(input));
+            if (thrown == null) {
+                processes.add(host.process());
+            }
             Map<Var, Value> self = Map.of(system.initial().process(), new Value.Process(p));
             constantsFit &= world.parameters.isEmpty() || isInRange(steps.get(0).before(), self);
             for (States.Step step : steps) {
@@ -75,9 +81,8 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
 
     /** Compares that the constructor threw: whatever the inputs are, it is not defined for these parameters. */
     void compareThrown(Throwable thrown) {
-        Structure before = new Choices(
-                        system.initial().process(), system.initial().coins(), world)
-                .made(before(new ArrayList<>()), List.of());
+        Structure before =
+                new Choices(system.initial().process(), system.initial().coins(), world).made(before(), List.of());
         for (int p : world.watched) {
             Map<Var, Value> self = Map.of(system.initial().process(), new Value.Process(p));
             forms.forEach(form ->
@@ -85,8 +90,8 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** What there is before {@code init}; the inputs are added to the list. */
-    private Structure before(List<Object> inputs) {
+    /** What there is before {@code init}, with new inputs. */
+    private Structure before() {
         Structure known = world.structure();
         Structure.Builder builder = known.toBuilder();
         for (int p = 0; p < world.n; p++) {
@@ -104,11 +109,32 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
             return builder.build();
         }
         // the constructor of an input has made a new value, which gave the others new ranks
-        Structure.Builder again = world.structure().toBuilder();
-        for (int p = 0; p < world.n; p++) {
-            JavaValues.write(system.initial().input().orElseThrow(), inputs.get(p), p, Tense.NOW, world, again);
-        }
-        return again.build();
+        return withInputs().build();
+    }
+
+    private Structure.Builder withInputs() {
+        Structure.Builder builder = world.structure().toBuilder();
+        system.initial().input().ifPresent(layout -> {
+            for (int p = 0; p < world.n; p++) {
+                JavaValues.write(layout, inputs.get(p), p, Tense.NOW, world, builder);
+            }
+        });
+        return builder;
+    }
+
+    /** The case as it is now, with the inputs and coins of the comparison. */
+    Structure known() {
+        Structure.Builder builder = withInputs();
+        system.initial()
+                .coins()
+                .forEach(coin ->
+                        tossed.table(coin.function()).forEach((at, value) -> builder.set(coin.function(), at, value)));
+        return builder.build();
+    }
+
+    /** The processes whose {@code init} has returned in the comparison. */
+    List<P> processes() {
+        return processes;
     }
 
     private boolean isInRange(Structure before, Map<Var, Value> self) {

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -44,6 +45,11 @@ public record Part(String name, OptionalInt round, TransitionSystem read, Transi
                         stating(read, Optional.of(name)),
                         stating(proved, Optional.of(name)))));
         return parts;
+    }
+
+    /** The system with its constraints and assumptions, and nothing to be proved. */
+    static TransitionSystem withoutClaims(TransitionSystem system) {
+        return system.unguided().withClaims(Set.of()).withInvariants(Set.of());
     }
 
     private static TransitionSystem stating(TransitionSystem system, Optional<String> name) {

@@ -487,6 +487,13 @@ final class World implements JavaValues.Filling {
         return structure;
     }
 
+    /** The structure with this initial state, by process and field. */
+    Structure startedAs(Object[][] state) {
+        Structure.Builder builder = structure().toBuilder();
+        write(Tense.INITIAL, state, builder);
+        return builder.build();
+    }
+
     /** Changes the heard-of sets, and tells what arrives by receiver and sender, if messages may be altered. */
     void hear(HeardOfSets sets, Object[][] messages) {
         heardOf = sets;

@@ -17,6 +17,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.obligation.Scopes;
 import dev.earshot.verifier.session.Session;
@@ -26,6 +27,7 @@ import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.validation.PremiseCheck;
 import dev.earshot.verifier.variation.LateMessages.Monotone;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,12 +66,14 @@ public final class Lateness {
     private final Reader reader;
     private final Prover prover;
     private final long seed;
+    private final int cases;
 
     /** A question that is answered with this effort. */
     public Lateness(Options options, Reader reader) {
         this.verifier = new Verifier(options, Progress.none(), reader);
         this.reader = reader;
         this.seed = options.validationSeed();
+        this.cases = options.validationCases();
         this.prover = new Prover(options.proving());
     }
 
@@ -187,6 +191,10 @@ public final class Lateness {
             notes.addAll(reading.notes());
             // a proof is of what was read, so that is compared with the running code
             notes.addAll(verifier.validate(protocol, reading));
+            new PremiseCheck<>(
+                            protocol, reading.read().orElseThrow(), session.system(), session.system(), ofAll.inTime())
+                    .unaltered()
+                    .run(reading.constants(), seed, cases, prover::isCancelled);
             runs.execute(prover::isCancelled);
             notes.add(runs.note());
         }
@@ -237,6 +245,14 @@ public final class Lateness {
                                     isProved(way, session.system().rounds().get(each.round()), true)))
                     .findFirst()
                     .map(Obligation::name);
+        }
+
+        /** The obligations for the steps in which no message is late. */
+        List<Obligation> inTime() {
+            return session.obligations().stream()
+                    .map(each -> Obligations.rewritten(
+                            each, messages(session.system().rounds().get(each.round()))::inTime))
+                    .toList();
         }
 
         List<String> monotone(RoundRelation round) {

@@ -1,0 +1,184 @@
+package dev.earshot.verifier.obligation;
+
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.obligation.Obligation.Kind;
+import dev.earshot.verifier.obligation.Origin.Stage;
+import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Tautology;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/** The obligations that no operation throws or overflows, each from the premises of its {@link Stage}. */
+@NullMarked
+final class Operations {
+    private static final int TRIES = 64;
+
+    private final TransitionSystem system;
+    private final Premises premises;
+    private final Integers integers;
+    private final Consumer<Obligation> out;
+
+    Operations(TransitionSystem system, Premises premises, Integers integers, Consumer<Obligation> out) {
+        this.system = system;
+        this.premises = premises;
+        this.integers = integers;
+        this.out = out;
+    }
+
+    /** Those of a {@code given}, from what is known when it is evaluated. */
+    void ofGiven(StatedClaim given, List<Labelled> known) {
+        ofReading(Origin.GIVEN, given, given.at().get(0), known);
+    }
+
+    /** Those of all other code. */
+    void ofOthers() {
+        system.initial().defined().forEach(each -> add(Origin.INIT, "", each, 0, premises.constants()));
+        system.rounds().forEach(this::ofRound);
+        system.rounds().stream()
+                .filter(relation -> !relation.isOutputRead())
+                .findFirst()
+                .ifPresent(relation -> unread(Origin.OUTPUT, relation));
+        system.claims().forEach(this::ofClaim);
+        system.terminations().forEach(this::ofTermination);
+        ofConstraints();
+        system.assumptions().forEach(assumption -> inEveryState(Origin.ASSUMPTION, assumption));
+        system.enforced().ifPresent(enforced -> {
+            for (StatedClaim.At at : enforced.at()) {
+                for (Definedness each : at.defined()) {
+                    Definedness closed = each.with(enforced.closed(each.closed()));
+                    add(Origin.ENFORCED, enforced.name(), closed, at.round(), premises.at(at.round()));
+                }
+            }
+        });
+    }
+
+    private void ofRound(RoundRelation relation) {
+        int round = relation.index();
+        for (Definedness each : relation.defined()) {
+            Origin origin = Origin.of(relation, each);
+            add(
+                    origin,
+                    relation.name(),
+                    origin == Origin.OUTPUT ? each : integers.inEndedRounds(round, each),
+                    round,
+                    origin == Origin.UPDATE ? premises.receiving(round) : premises.sending(round));
+        }
+        relation.waiting()
+                .ifPresentOrElse(
+                        waiting -> waiting.forEach(each -> ofEnough(each, relation)),
+                        () -> unread(Origin.ENOUGH, relation));
+    }
+
+    /** The runtime calls {@code enough} after each message, once the enforced condition holds. */
+    private void ofEnough(Definedness each, RoundRelation relation) {
+        int round = relation.index();
+        boolean assumes =
+                system.assumptions().stream().anyMatch(it -> it.at(round).isPresent());
+        // without assumptions, a proof for a whole round covers every part of it
+        boolean isShown = !assumes
+                && relation.defined().stream()
+                        .map(known -> Terms.implies(known.condition(), each.condition()))
+                        .anyMatch(implication -> Tautology.isFound(implication, TRIES));
+        if (!isShown) {
+            Var p = each.process().orElseThrow();
+            Term condition = system.enforced()
+                    .map(enforced -> Terms.implies(enforced.allows(p, round), each.condition()))
+                    .orElse(each.condition());
+            add(
+                    Origin.ENOUGH,
+                    relation.name(),
+                    integers.inEndedRounds(round, each.with(condition)),
+                    round,
+                    premises.waiting(round));
+        }
+    }
+
+    private void ofClaim(StatedClaim claim) {
+        if (claim.kind() != StatedClaim.Kind.STEP) {
+            inEveryState(Origin.STATE_CLAIM, claim);
+            return;
+        }
+        for (StatedClaim.At at : claim.at()) {
+            for (Definedness each : at.defined()) {
+                add(
+                        Origin.STEP_CLAIM,
+                        claim.name(),
+                        integers.inEndedRounds(at.round(), each),
+                        at.round(),
+                        premises.across(at.round()));
+            }
+        }
+    }
+
+    /** The claim of a good round is evaluated only at its end, where its formula is proved. */
+    private void ofTermination(GoodRounds chain) {
+        chain.start().ifPresent(claim -> inEveryState(Origin.START, claim));
+        for (GoodRounds.Link link : chain.links()) {
+            link.conditions().forEach(condition -> inEveryState(Origin.CONDITION, condition));
+            for (StatedClaim.At at : link.reached().at()) {
+                List<Labelled> known = premises.at(at.round());
+                known.add(new Labelled(link.reached().name(), at.formula()));
+                ofReading(Origin.STATE_CLAIM, link.reached(), at, known);
+            }
+        }
+    }
+
+    /** Constraints are evaluated in order, each where those before it hold. */
+    private void ofConstraints() {
+        List<Labelled> known = premises.processes();
+        List<StatedClaim> constraints = new ArrayList<>(system.constraints());
+        constraints.removeAll(premises.stated());
+        for (StatedClaim constraint : constraints) {
+            StatedClaim.At at = constraint.at().get(0);
+            ofReading(Origin.CONSTRAINT, constraint, at, known);
+            known.add(new Labelled(constraint.name(), at.formula()));
+        }
+    }
+
+    private void inEveryState(Origin origin, StatedClaim claim) {
+        claim.at().forEach(at -> ofReading(origin, claim, at, premises.at(at.round())));
+    }
+
+    private void ofReading(Origin origin, StatedClaim claim, StatedClaim.At at, List<Labelled> known) {
+        at.defined().forEach(each -> add(origin, claim.name(), each, at.round(), known));
+    }
+
+    /** The obligation that unreadable code does not throw. */
+    private void unread(Origin origin, RoundRelation relation) {
+        out.accept(new Obligation(
+                Kind.DEFINED,
+                Obligations.DEFINEDNESS,
+                origin.code(relation.name()) + " is defined",
+                relation.where(),
+                relation.index(),
+                new Alternatives(origin, List.of(), List.of()),
+                List.of()));
+    }
+
+    private void add(Origin origin, String owner, Definedness each, int round, List<Labelled> known) {
+        if (each.closed() == Literal.TRUE) {
+            return;
+        }
+        Kind kind = each.isInRange() ? Kind.IN_RANGE : Kind.DEFINED;
+        String name = origin.code(owner) + (each.isInRange() ? " does not overflow at " : " is defined at ")
+                + each.where() + ": " + each.what();
+        Term goal = (origin == Origin.GIVEN ? each : integers.inBegunRounds(round, each)).closed();
+        Sequent sequent = origin.stage().isAfter(Stage.INITIAL_STATE)
+                ? premises.sequent(name, known, each.what(), goal)
+                : new Sequent(name, known, new Labelled(each.what(), goal));
+        Alternatives ranged = integers.withRanges(origin, kind, List.of(sequent));
+        out.accept(
+                new Obligation(kind, Obligations.DEFINEDNESS, name, each.where(), round, ranged, sequent.hypotheses()));
+    }
+}

@@ -1,0 +1,95 @@
+package dev.earshot.verifier.validation;
+
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Origin;
+import dev.earshot.verifier.obligation.Origin.Stage;
+import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the obligations of a system take for granted although no author stated it and no proof shows it. Every hypothesis
+ * counts unless it is known to be stated, so a new kind of premise is checked without being listed here.
+ *
+ * @param demands the goals that the code of the process does not fail
+ */
+@NullMarked
+record AddedPremises(List<Premise> premises, List<Demand> demands) {
+    /** A hypothesis that must be true in every step which comes to the stage and meets the conditions of a good round. */
+    record Premise(int round, Stage stage, List<Term> conditions, Labelled hypothesis) {}
+
+    /** A goal about operations. Whatever excuses a fault in it is a premise too. */
+    record Demand(int round, Origin origin, Term goal) {}
+
+    static final Set<Origin> OF_PROCESS = Set.of(Origin.INIT, Origin.OUTPUT, Origin.SEND, Origin.UPDATE);
+
+    static AddedPremises of(TransitionSystem system, List<Obligation> obligations) {
+        List<GoodRounds.Link> links = system.terminations().stream()
+                .flatMap(chain -> chain.links().stream())
+                .toList();
+        Set<Labelled> conditions = readings(links.stream().flatMap(link -> link.conditions().stream()));
+        Set<Labelled> stated = stated(system, links);
+        stated.addAll(conditions);
+        Set<Premise> premises = new LinkedHashSet<>();
+        List<Demand> demands = new ArrayList<>();
+        for (Obligation obligation : obligations) {
+            if (obligation.alternatives().isEmpty()) {
+                continue;
+            }
+            // further alternatives only ask for larger groups
+            Sequent sequent = obligation.alternatives().get(0);
+            Origin origin = Origin.of(obligation);
+            List<Term> met = sequent.hypotheses().stream()
+                    .filter(conditions::contains)
+                    .map(Labelled::formula)
+                    .toList();
+            sequent.hypotheses().stream()
+                    .filter(each -> !stated.contains(each) && !isEnforced(system, obligation, each))
+                    .forEach(each -> premises.add(new Premise(obligation.round(), origin.stage(), met, each)));
+            if (OF_PROCESS.contains(origin)) {
+                demands.add(
+                        new Demand(obligation.round(), origin, sequent.goal().formula()));
+            }
+        }
+        return new AddedPremises(List.copyOf(premises), demands);
+    }
+
+    private static Set<Labelled> stated(TransitionSystem system, List<GoodRounds.Link> links) {
+        List<StatedClaim> all = new ArrayList<>(system.presence());
+        all.addAll(system.claims());
+        all.addAll(system.assumptions());
+        all.addAll(system.constraints());
+        system.terminations().forEach(chain -> chain.start().ifPresent(all::add));
+        links.forEach(link -> all.add(link.reached()));
+        Set<Labelled> stated = readings(all.stream());
+        Premises known = new Premises(system);
+        all.stream()
+                .filter(StatedClaim::isInvariant)
+                .forEach(invariant -> system.rounds()
+                        .forEach(round -> known.atEnd(invariant, round.index()).ifPresent(stated::add)));
+        return stated;
+    }
+
+    private static Set<Labelled> readings(Stream<StatedClaim> claims) {
+        Set<Labelled> readings = new HashSet<>();
+        claims.forEach(claim -> claim.at().forEach(at -> readings.add(new Labelled(claim.name(), at.formula()))));
+        return readings;
+    }
+
+    /** Its formula has fresh variables each time, so only its name tells. */
+    private static boolean isEnforced(TransitionSystem system, Obligation obligation, Labelled hypothesis) {
+        return obligation.kind() == Obligation.Kind.ENFORCED
+                && system.enforced().orElseThrow().name().equals(hypothesis.label());
+    }
+}

@@ -1,0 +1,287 @@
+package dev.earshot.verifier.validation;
+
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.GlobalState;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Origin;
+import dev.earshot.verifier.obligation.Origin.Stage;
+import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Evaluates the premises that the verifier adds on executed steps with extreme values. A premise must hold in every step
+ * that comes to its {@link Stage}, also if the code then throws or overflows, and such a fault must falsify a goal.
+ *
+ * @param <P> the processes
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class PremiseCheck<P extends RoundProcess<?, ?>> {
+    /** One step is executed for so many cases of translation validation. */
+    private static final int SHARE = 10;
+
+    private final Protocol<P> protocol;
+    private final TransitionSystem read;
+    private final TransitionSystem simplified;
+    private final AddedPremises added;
+    private final Map<Map<String, Integer>, Protocol<P>> instances = new HashMap<>();
+    private boolean alters = true;
+
+    /**
+     * A check that has not begun.
+     *
+     * @param read the system as the code says it
+     * @param simplified the same after simplification
+     * @param proved the system that the obligations are of, with the invariants that were found
+     */
+    public PremiseCheck(
+            Protocol<P> protocol,
+            TransitionSystem read,
+            TransitionSystem simplified,
+            TransitionSystem proved,
+            List<Obligation> obligations) {
+        this.protocol = protocol;
+        this.read = Part.withoutClaims(read);
+        this.simplified = Part.withoutClaims(simplified);
+        this.added = DeepStack.call(() -> AddedPremises.of(proved, obligations));
+    }
+
+    /** Lets every message arrive as it was sent, for obligations that were rewritten to say so. */
+    public PremiseCheck<P> unaltered() {
+        alters = false;
+        return this;
+    }
+
+    /** All that the outcome depends on, besides the code and the arguments of {@link #run}. */
+    public List<Object> formulas() {
+        return List.of(read, simplified, added, alters);
+    }
+
+    /**
+     * Executes the steps, and returns how many could be made.
+     *
+     * @param constants what the class files mention
+     * @param cases the number of cases of translation validation
+     * @throws AssertionError if a step breaks a premise: an error of the verifier, not of the protocol
+     */
+    public int run(Collection<?> constants, long seed, int cases, BooleanSupplier cancelled) {
+        return DeepStack.call(() -> {
+            Aims aims = Aims.of(Root.of(read), constants).extreme();
+            World.Common common = World.Common.of(simplified, read.variables(), aims, List.of(Tense.NOW));
+            int made = 0;
+            for (int i = 0; i < (cases + SHARE - 1L) / SHARE && !cancelled.getAsBoolean(); i++) {
+                made += executes(common, seed + i, i % read.rounds().size()) ? 1 : 0;
+            }
+            return made;
+        });
+    }
+
+    private boolean executes(World.Common common, long seed, int round) {
+        try {
+            World world = new World(common, new SplittableRandom(seed), OptionalInt.of(round), false, false);
+            Protocol<P> instance = world.parameters.isEmpty()
+                    ? protocol
+                    : instances.computeIfAbsent(
+                            Map.copyOf(world.parameters), any -> protocol.withParameters(world.parameters));
+            new Step(instance, world, seed).check();
+            return true;
+        } catch (JavaValues.Rejected | ProtocolException | ArithmeticException e) {
+            // a constructor rejects the values, or a term is beyond long
+            return false;
+        }
+    }
+
+    /** An execution of {@code init} on random inputs, and of one round from a random state. */
+    private final class Step {
+        private final Protocol<P> instance;
+        private final World world;
+        private final String subject;
+        private final Compared comparison;
+        private final InitialCase<P> init;
+
+        Step(Protocol<P> instance, World world, long seed) {
+            this.instance = instance;
+            this.world = world;
+            this.subject = protocol.name() + ", seed " + seed + " with extreme values";
+            this.comparison = new Compared(subject, world, Coverage.of(List.of()));
+            this.init = new InitialCase<>(instance, List.of(read), world, comparison);
+        }
+
+        void check() {
+            init.compare();
+            Structure inputs = init.known();
+            require(Stage.CONSTRUCTION, inputs);
+            boolean isGiven = init.processes().size() < world.n || isGiven();
+            if (holds(read.initial().defined(), inputs)) {
+                require(Stage.INITIAL_STATE, with(simplified.initial().updates(), Tense.INITIAL, inputs));
+                checkRound();
+            } else if (isGiven) {
+                requireNoticed(Origin.INIT, inputs);
+            }
+        }
+
+        /** Compares each simplified {@code given} with its code, on the state that {@code init} has really left. */
+        private boolean isGiven() {
+            GlobalState<P> start = new GlobalState<>(
+                            init.processes(), read.rounds().size(), 0, PidSet.all(world.n))
+                    .altering(instance.isAltered());
+            int first = instance.spec().constraints().size();
+            for (int i = 0; i < instance.spec().given().size(); i++) {
+                Spec.Assumption<P> given = instance.spec().given().get(i);
+                boolean[] holds = {false};
+                if (Compared.thrownBy(() -> holds[0] = given.claim().holds(start)) != null) {
+                    // it has not excluded the inputs
+                    return true;
+                }
+                Structure state = world.startedAs(
+                        init.processes().stream().map(instance.fields()::values).toArray(Object[][]::new));
+                Term formula =
+                        simplified.constraints().get(first + i).at().get(0).formula();
+                if (holds(read.constraints().get(first + i).at().get(0).defined(), state)
+                        && Evaluator.holds(formula, state) != holds[0]) {
+                    throw broken(
+                            "\"" + given.name() + "\" is " + holds[0] + ", but not so its simplified form " + formula,
+                            state);
+                }
+                if (!holds[0]) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        private void checkRound() {
+            RoundRelation round = simplified.rounds().get(world.index);
+            new RoundCase<>(instance, List.of(read), world, comparison).compare();
+            Structure start = arrived(round, with(simplified.initial().updates(), Tense.INITIAL, init.known()));
+            Structure step = new Choices(round.process(), round.coins(), world).made(start, round.operators());
+
+            require(Stage.ROUND_START, step);
+            if (passes(Origin.OUTPUT, step) && passes(Origin.SEND, step)) {
+                require(Stage.RECEPTION, step);
+                if (passes(Origin.UPDATE, step)) {
+                    require(Stage.ROUND_END, with(round.updates(), Tense.AFTER, step));
+                }
+            }
+        }
+
+        /** An unaltered message is the term that was sent, also in the parts that mean nothing. */
+        private Structure arrived(RoundRelation round, Structure before) {
+            Structure.Builder after = before.toBuilder();
+            round.arrival()
+                    .ifPresent(arrival -> arrival.sent().forEach(sent -> {
+                        for (List<Value> at : tuples(sent.arguments().size(), before)) {
+                            List<Value> link = at.subList(0, 2);
+                            if (!alters
+                                    || before.valueOf(Vocabulary.HEARD, link)
+                                            .equals(before.valueOf(Vocabulary.SAFELY_HEARD, link))) {
+                                after.set(sent.function(), at, value(sent, at, before));
+                            }
+                        }
+                    }));
+            return after.build();
+        }
+
+        /** Whether the code has no fault. Translation validation has compared these conditions with it. */
+        private boolean passes(Origin origin, Structure step) {
+            RoundRelation round = read.rounds().get(world.index);
+            boolean passes = holds(
+                    round.defined().stream()
+                            .filter(each -> Origin.of(round, each) == origin)
+                            .toList(),
+                    step);
+            if (!passes) {
+                requireNoticed(origin, step);
+            }
+            return passes;
+        }
+
+        private void requireNoticed(Origin origin, Structure step) {
+            if (added.demands().stream()
+                    .filter(each -> each.origin() == origin && isHere(each.round(), origin.stage()))
+                    .allMatch(each -> Evaluator.holds(each.goal(), step))) {
+                throw broken(origin + " throws or overflows, and no goal is false", step);
+            }
+        }
+
+        private void require(Stage stage, Structure step) {
+            Map<Term, Boolean> values = new HashMap<>();
+            for (AddedPremises.Premise each : added.premises()) {
+                if (each.stage() == stage
+                        && isHere(each.round(), stage)
+                        && !values.computeIfAbsent(
+                                each.hypothesis().formula(), formula -> Evaluator.holds(formula, step))
+                        && each.conditions().stream().allMatch(condition -> Evaluator.holds(condition, step))) {
+                    throw broken("at " + stage + " this is false: " + each.hypothesis(), step);
+                }
+            }
+        }
+
+        private boolean isHere(int round, Stage stage) {
+            return round == world.index || !stage.isAfter(Stage.INITIAL_STATE);
+        }
+
+        private AssertionError broken(String what, Structure step) {
+            return new AssertionError("an executed step breaks a premise of the proofs of " + subject + ": " + what
+                    + "\n" + step + "this is an error in Earshot; please report it with the algorithm and the seed");
+        }
+    }
+
+    private static boolean holds(List<Definedness> conditions, Structure step) {
+        return conditions.stream().allMatch(each -> Evaluator.holds(each.closed(), step));
+    }
+
+    /** The structure with the state that the updates give at the moment. */
+    private static Structure with(List<Layout.Update> updates, Tense moment, Structure before) {
+        Structure.Builder after = before.toBuilder();
+        for (Layout.Update update : updates) {
+            tuples(update.arguments().size(), before)
+                    .forEach(at -> after.set(moment.of(update.function()), at, value(update, at, before)));
+        }
+        return after.build();
+    }
+
+    private static Value value(Layout.Update update, List<Value> at, Structure structure) {
+        Map<Var, Value> variables = new HashMap<>();
+        for (int i = 0; i < at.size(); i++) {
+            variables.put(update.arguments().get(i), at.get(i));
+        }
+        return Evaluator.evaluate(update.value(), structure, variables);
+    }
+
+    private static List<List<Value>> tuples(int length, Structure structure) {
+        return length == 0
+                ? List.of(List.of())
+                : tuples(length - 1, structure).stream()
+                        .flatMap(first -> structure.domain(Sort.PID).stream()
+                                .map(last -> Stream.concat(first.stream(), Stream.of(last))
+                                        .toList()))
+                        .toList();
+    }
+}
