@@ -20,6 +20,8 @@ import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -39,8 +41,32 @@ import org.jspecify.annotations.NullMarked;
 public final class ExactFields {
     private ExactFields() {}
 
+    /**
+     * The state functions that a {@code given} reads and an overflow could change. Its code runs on what {@code init} has
+     * really left, so it must not be simplified by what the logic says of them.
+     */
+    static Set<Function> inexactInGiven(Protocol<?> protocol, TransitionSystem system) {
+        if (protocol.spec().given().isEmpty()
+                || system.initial().defined().stream().noneMatch(Definedness::isInRange)) {
+            return Set.of();
+        }
+        Set<Function> read = system.constraints().stream()
+                .flatMap(constraint -> constraint.at().get(0).terms())
+                .flatMap(term -> Rewriting.functions(term).stream())
+                .collect(Collectors.toSet());
+        // a constraint can excuse an overflow in the constructor, and a given that is simplified may become one
+        Set<Function> exact = of(protocol, true);
+        return system.functions().stream()
+                .filter(function -> read.contains(Tense.INITIAL.of(function)) && !exact.contains(function))
+                .collect(Collectors.toSet());
+    }
+
     /** Their state functions; none if {@code init} cannot be read in this way, or an overflow may make it throw. */
     public static <P extends RoundProcess<?, ?>> Set<Function> of(Protocol<P> protocol) {
+        return of(protocol, false);
+    }
+
+    private static <P extends RoundProcess<?, ?>> Set<Function> of(Protocol<P> protocol, boolean doubtsConstructor) {
         return DeepStack.call(() -> {
             ProcessHost<P> host = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
             Refusals refusals = new Refusals(new SourceLines(List.of()));
@@ -55,6 +81,7 @@ public final class ExactFields {
             Set<Function> unknowns = machine.model.ranges().unknowns();
             Predicate<Term> isExact = term -> Collections.disjoint(Rewriting.functions(term), unknowns);
             if (!refusals.all().isEmpty()
+                    || (doubtsConstructor && initial.defined().stream().anyMatch(Definedness::isInRange))
                     || !initial.defined().stream().map(Definedness::condition).allMatch(isExact)) {
                 return Set.of();
             }

@@ -105,7 +105,12 @@ public final class Reader {
         if (!refusals.all().isEmpty()) {
             return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
         }
-        return new Reading(read, read.map(Presence::use), List.of(), notes, Mentions.of(protocol));
+        return new Reading(
+                read,
+                read.map(system -> Presence.use(system, ExactFields.inexactInGiven(protocol, system))),
+                List.of(),
+                notes,
+                Mentions.of(protocol));
     }
 
     /** A proof for altered messages is easily taken for one that covers forged messages too. */

@@ -1,6 +1,8 @@
 package dev.earshot.verifier.obligation;
 
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
@@ -15,7 +17,10 @@ import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,6 +33,7 @@ final class Operations {
     private final Premises premises;
     private final Integers integers;
     private final Consumer<Obligation> out;
+    private final Map<Term, Stage> stages = new HashMap<>();
 
     Operations(TransitionSystem system, Premises premises, Integers integers, Consumer<Obligation> out) {
         this.system = system;
@@ -72,7 +78,7 @@ final class Operations {
                     relation.name(),
                     origin == Origin.OUTPUT ? each : integers.inEndedRounds(round, each),
                     round,
-                    origin == Origin.UPDATE ? premises.receiving(round) : premises.sending(round));
+                    origin == Origin.UPDATE ? premises.receiving(round) : premises.at(round));
         }
         relation.waiting()
                 .ifPresentOrElse(
@@ -177,8 +183,38 @@ final class Operations {
         Sequent sequent = origin.stage().isAfter(Stage.INITIAL_STATE)
                 ? premises.sequent(name, known, each.what(), goal)
                 : new Sequent(name, known, new Labelled(each.what(), goal));
+        requireInOrder(origin.stage(), sequent);
         Alternatives ranged = integers.withRanges(origin, kind, List.of(sequent));
         out.accept(
                 new Obligation(kind, Obligations.DEFINEDNESS, name, each.where(), round, ranged, sequent.hypotheses()));
+    }
+
+    /** No premise speaks of a result of the code in question, or of later code. Ranges are added only for what a sequent speaks of. */
+    private void requireInOrder(Stage stage, Sequent sequent) {
+        for (Labelled premise : sequent.hypotheses()) {
+            Stage needed = stages.computeIfAbsent(
+                    premise.formula(),
+                    formula -> Rewriting.functions(formula).stream()
+                            .map(this::knownAt)
+                            .max(Comparator.naturalOrder())
+                            .orElse(Stage.CONSTRUCTION));
+            if (needed.isAfter(stage)) {
+                throw new AssertionError("\"" + sequent.name() + "\" is about " + stage
+                        + ", and rests on what is known only at " + needed + ": " + premise);
+            }
+        }
+    }
+
+    private Stage knownAt(Function function) {
+        boolean arrives = system.rounds().stream()
+                .flatMap(round -> round.arrival().stream())
+                .anyMatch(arrival -> arrival.layout().functions().contains(function));
+        return switch (function.role()) {
+            case INITIAL -> Stage.INITIAL_STATE;
+            case STATE -> Stage.ROUND_START;
+            case OPERATOR -> Stage.RECEPTION;
+            case STATE_PRIMED -> Stage.ROUND_END;
+            default -> arrives ? Stage.RECEPTION : Stage.CONSTRUCTION;
+        };
     }
 }

@@ -61,17 +61,20 @@ public final class Premises {
 
     private List<Labelled> constraints(boolean ofStart) {
         return system.constraints().stream()
+                .filter(constraint -> isOfStart(constraint) == ofStart)
                 .map(constraint ->
                         new Labelled(constraint.name(), constraint.at().get(0).formula()))
-                .filter(constraint -> speaksOfStart(constraint.formula()) == ofStart)
                 .toList();
+    }
+
+    /** Its operations count too: the formula of {@code x + 1 > x} has no x. */
+    private static boolean isOfStart(StatedClaim constraint) {
+        return constraint.at().get(0).terms().anyMatch(Premises::speaksOfStart);
     }
 
     /** What is given of the initial state, as it was stated. */
     List<StatedClaim> stated() {
-        return system.constraints().stream()
-                .filter(constraint -> speaksOfStart(constraint.at().get(0).formula()))
-                .toList();
+        return system.constraints().stream().filter(Premises::isOfStart).toList();
     }
 
     /** The conditions on the initial state, over {@code x0}. */
@@ -104,13 +107,6 @@ public final class Premises {
     public List<Labelled> receiving(int round) {
         List<Labelled> premises = at(round);
         premises.addAll(environment(round));
-        return premises;
-    }
-
-    /** What is true when a round sends. Its assumptions are not: no heard-of sets may exist that satisfy them. */
-    List<Labelled> sending(int round) {
-        List<Labelled> premises = at(round);
-        premises.addAll(arrivals(round));
         return premises;
     }
 

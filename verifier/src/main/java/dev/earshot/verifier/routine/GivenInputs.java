@@ -14,11 +14,14 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,26 +38,13 @@ final class GivenInputs {
     static TransitionSystem assumed(Protocol<?> protocol, TransitionSystem system) {
         InitialState initial = system.initial();
         List<Function> inputs = initial.input().map(Layout::functions).orElse(List.of());
-        List<Term> conjuncts = system.constraints().stream()
-                .map(constraint -> constraint.at().get(0))
-                .filter(at -> at.defined().stream().noneMatch(Definedness::isInRange))
-                .flatMap(at -> conjuncts(at.formula()))
-                .filter(conjunct -> !fields(conjunct).isEmpty())
-                .toList();
-        if (conjuncts.isEmpty() || initial.defined().stream().noneMatch(each -> isRelaxed(each, inputs))) {
+        if (protocol.spec().given().isEmpty()
+                || initial.defined().stream().noneMatch(each -> isRelaxed(each, inputs))) {
             return system;
         }
         Set<Function> exact =
                 ExactFields.of(protocol).stream().map(Tense.INITIAL::of).collect(Collectors.toSet());
-        boolean mayThrow = system.constraints().stream()
-                .flatMap(constraint -> constraint.at().get(0).defined().stream())
-                .anyMatch(each -> !each.isInRange() && !exact.containsAll(fields(each.condition())));
-        if (mayThrow) {
-            // its own code would run on a wrapped sum
-            return system;
-        }
-        Term given = Terms.and(conjuncts.stream()
-                .filter(conjunct -> exact.containsAll(fields(conjunct)))
+        Term given = Terms.and(reliable(system, exact).stream()
                 .map(conjunct -> overInputs(system, conjunct))
                 .toList());
         List<Definedness> defined = initial.defined().stream()
@@ -78,6 +68,31 @@ final class GivenInputs {
                 system.enforced(),
                 system.claims(),
                 system.terminations());
+    }
+
+    /**
+     * The conjuncts that the code evaluates as the logic does, also after an overflow. Conditions are evaluated in order
+     * until one is false, so none counts from the first whose own operations are safe only without an overflow.
+     */
+    private static List<Term> reliable(TransitionSystem system, Set<Function> exact) {
+        List<Term> reliable = new ArrayList<>();
+        Predicate<Term> isExact = term -> exact.containsAll(fields(term));
+        boolean followsExact = true;
+        for (StatedClaim constraint : system.constraints()) {
+            StatedClaim.At at = constraint.at().get(0);
+            if (!at.defined().isEmpty()
+                    && !(followsExact
+                            && at.defined().stream().map(Definedness::condition).allMatch(isExact))) {
+                break;
+            }
+            if (at.defined().stream().noneMatch(Definedness::isInRange)) {
+                conjuncts(at.formula())
+                        .filter(conjunct -> !fields(conjunct).isEmpty() && isExact.test(conjunct))
+                        .forEach(reliable::add);
+            }
+            followsExact &= isExact.test(at.formula());
+        }
+        return reliable;
     }
 
     /** A formula about the initial state, as one about the inputs. */

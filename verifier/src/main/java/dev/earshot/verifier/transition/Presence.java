@@ -55,10 +55,14 @@ public final class Presence {
         this.system = system;
     }
 
-    /** The system simplified by what is known of null references, its terms tidied. */
-    public static TransitionSystem use(TransitionSystem system) {
+    /**
+     * The system simplified by what is known of null references, its terms tidied.
+     *
+     * @param kept flags that stay, even if the logic says that they are always set
+     */
+    public static TransitionSystem use(TransitionSystem system, Set<Function> kept) {
         TransitionSystem tidy = system.map(Tidy.terms(), system.variables());
-        TransitionSystem without = new Presence(tidy).withoutFlagsAlwaysSet();
+        TransitionSystem without = new Presence(tidy).withoutFlagsAlwaysSet(kept);
         return new Presence(without).withFacts();
     }
 
@@ -89,8 +93,9 @@ public final class Presence {
                 .value();
     }
 
-    private TransitionSystem withoutFlagsAlwaysSet() {
+    private TransitionSystem withoutFlagsAlwaysSet(Set<Function> kept) {
         Set<Function> always = flags();
+        always.removeAll(kept);
         always.removeIf(flag -> value(system.initial().updates(), flag) != Literal.TRUE);
         while (always.removeIf(flag -> system.rounds().stream()
                 .anyMatch(round -> set(value(round.updates(), flag), always) != Literal.TRUE))) {
