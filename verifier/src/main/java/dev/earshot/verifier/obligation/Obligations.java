@@ -20,6 +20,7 @@ import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -131,10 +132,7 @@ public final class Obligations {
     }
 
     private void add(Obligation it) {
-        String unique = it.name();
-        for (int i = 2; !names.add(unique); i++) {
-            unique = it.name() + " (" + i + ")";
-        }
+        String unique = FoundNames.unused(it.name(), names);
         obligations.add(new Obligation(
                 it.kind(), it.claim(), unique, it.where(), it.round(), it.alternatives(), it.consistent()));
     }

@@ -13,11 +13,11 @@ import dev.earshot.verifier.transition.StatedClaim.Guidance;
 import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -119,8 +119,7 @@ final class Guesses {
     static Map<StatedClaim, List<Guess>> stated(TransitionSystem system, Collection<Guess> guesses) {
         Map<Cell, List<Guess>> byCell =
                 guesses.stream().collect(Collectors.groupingBy(Guess::cell, LinkedHashMap::new, Collectors.toList()));
-        Set<String> taken = new HashSet<>(system.stated());
-        system.terminations().forEach(chain -> taken.add(chain.name()));
+        Set<String> taken = FoundNames.taken(system);
         CodePlace code = system.rounds().get(0).where();
         Map<StatedClaim, List<Guess>> claims = new LinkedHashMap<>();
         byCell.forEach((cell, own) -> {
@@ -154,10 +153,6 @@ final class Guesses {
         String name = own.stream().map(Guess::before).collect(Collectors.joining())
                 + field
                 + own.stream().map(Guess::after).collect(Collectors.joining());
-        String unique = name;
-        for (int i = 2; !taken.add(unique); i++) {
-            unique = name + " (" + i + ")";
-        }
-        return unique;
+        return FoundNames.unused(name, taken);
     }
 }

@@ -11,8 +11,11 @@ import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -35,10 +38,15 @@ public final class RoutineInvariants {
     private final List<StatedClaim> ofSurvivors;
     private final List<Stage> stages = new ArrayList<>();
 
-    private RoutineInvariants(TransitionSystem system, List<StatedClaim> ofConstructors) {
+    /** The names of the author's claims, also of those that are not asked for. */
+    private final Set<String> claimed;
+
+    private RoutineInvariants(TransitionSystem system, List<StatedClaim> ofConstructors, Set<String> claimed) {
         this.system = system;
-        this.ofConstructors = ofConstructors;
-        this.ofSurvivors = Survivors.guesses(system);
+        this.claimed = claimed;
+        Set<String> taken = taken(system);
+        this.ofConstructors = FoundNames.apart(ofConstructors, taken);
+        this.ofSurvivors = FoundNames.apart(Survivors.guesses(system), taken);
         List<Cell> cells = Cell.ofState(system);
         List<Cell> references = Guesses.initiallySet(system, cells);
         List<Cell> integers = cells.stream().filter(Cell::isInteger).toList();
@@ -65,8 +73,11 @@ public final class RoutineInvariants {
 
     /** Prepares the search for a system that was read of the protocol. It needs no solver. */
     public static RoutineInvariants of(Reader reader, Protocol<?> protocol, TransitionSystem system) {
-        return DeepStack.call(
-                () -> new RoutineInvariants(GivenInputs.assumed(protocol, system), reader.guesses(protocol, system)));
+        Set<String> claimed = new HashSet<>();
+        protocol.spec().claims().forEach(claim -> claimed.add(claim.name()));
+        protocol.spec().terminations().forEach(chain -> claimed.add(chain.name()));
+        return DeepStack.call(() -> new RoutineInvariants(
+                GivenInputs.assumed(protocol, system), reader.guesses(protocol, system), claimed));
     }
 
     /** The system with the invariants that are {@link #chosen}. */
@@ -156,7 +167,14 @@ public final class RoutineInvariants {
                 .toList());
     }
 
-    private static TransitionSystem withGuesses(TransitionSystem known, List<Guess> guesses) {
-        return known.withFound(List.copyOf(Guesses.stated(known, guesses).keySet()));
+    private TransitionSystem withGuesses(TransitionSystem known, List<Guess> guesses) {
+        return known.withFound(
+                FoundNames.apart(List.copyOf(Guesses.stated(known, guesses).keySet()), taken(known)));
+    }
+
+    private Set<String> taken(TransitionSystem known) {
+        Set<String> taken = FoundNames.taken(known);
+        taken.addAll(claimed);
+        return taken;
     }
 }

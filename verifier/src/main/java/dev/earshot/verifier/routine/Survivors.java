@@ -43,7 +43,6 @@ final class Survivors {
                 ? List.of()
                 : system.assumptions().stream()
                         .flatMap(assumption -> guess(system, assumption).stream())
-                        .filter(guess -> !system.stated().contains(guess.name()))
                         .toList();
     }
 

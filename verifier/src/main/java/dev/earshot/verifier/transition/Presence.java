@@ -9,6 +9,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -174,7 +175,7 @@ public final class Presence {
                 simplified.constraints(),
                 simplified.initial(),
                 simplified.rounds(),
-                invariants,
+                FoundNames.apart(invariants, FoundNames.taken(system)),
                 simplified.assumptions(),
                 simplified.enforced(),
                 simplified.claims(),

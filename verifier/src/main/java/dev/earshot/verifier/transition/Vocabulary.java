@@ -8,9 +8,12 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The symbols that every transition system shares.
@@ -98,5 +101,41 @@ public final class Vocabulary {
     /** The functions renamed at the end of a round, besides the state: {@code alive}. */
     static Map<Function, Function> after() {
         return Map.of(ALIVE, ALIVE_AFTER);
+    }
+
+    /**
+     * Names the invariants that Earshot finds apart from all else: reports, runs and obligations refer to a claim by its name.
+     *
+     * @hidden
+     */
+    @Internal
+    @NullMarked
+    public static final class FoundNames {
+        private FoundNames() {}
+
+        /** The names of all that is stated of the system, or was found. */
+        public static Set<String> taken(TransitionSystem system) {
+            Set<String> taken = new HashSet<>(system.stated());
+            system.terminations().forEach(chain -> taken.add(chain.name()));
+            system.enforced().ifPresent(enforced -> taken.add(enforced.name()));
+            return taken;
+        }
+
+        /** The invariants with names that are not taken, which are added to those. */
+        public static List<StatedClaim> apart(List<StatedClaim> found, Set<String> taken) {
+            List<StatedClaim> named = new ArrayList<>();
+            found.forEach(each ->
+                    named.add(new StatedClaim(each.kind(), unused(each.name(), taken), each.where(), each.at())));
+            return named;
+        }
+
+        /** The name, with a number if it is taken; the result is taken then. */
+        public static String unused(String name, Set<String> taken) {
+            String unique = name;
+            for (int i = 2; !taken.add(unique); i++) {
+                unique = name + " (" + i + ")";
+            }
+            return unique;
+        }
     }
 }
