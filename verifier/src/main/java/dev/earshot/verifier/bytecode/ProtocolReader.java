@@ -191,7 +191,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 : computed instanceof Val.Data one && actual instanceof Val.Data two
                         ? areSame(one.datum(), two.datum(), values.build())
                         : computed.equals(actual);
-        if (!same) {
+        if (!same && !(computed instanceof Val.Poison)) {
             throw new Unreadable(
                     "field " + field.getName() + " of the process made here is " + value(field, host.process())
                             + ", which is not what the constructor computes from the parameters; make it a parameter"

@@ -25,19 +25,32 @@ final class ProcessMeanings {
 
     static void tell(Meaning.Table table) {
         Class<?> process = RoundProcess.class;
-        table.add(process, "n()", call -> Val.integer(Terms.n()));
-        table.add(process, "id()", call -> Val.of(self(call).pid(), Pid.class));
+        addOfGroup(table, "n()", call -> Val.integer(Terms.n()));
+        addOfGroup(table, "id()", call -> Val.of(self(call).pid(), Pid.class));
         table.add(process, "phase()", call -> Val.integer(phase(call)));
         table.add(process, "round()", call -> Val.integer(round(call, self(call).view())));
-        table.add(
-                process,
+        addOfGroup(
+                table,
                 "rotating(int)",
                 call -> Val.of(Terms.apply(Vocabulary.COORDINATOR, call.term(1, Sort.INT)), Pid.class));
-        table.add(process, "position()", call -> Val.integer(position(call)));
-        table.add(process, "inTurn(int)", call -> inTurn(call.term(1, Sort.INT)));
-        table.add(process, "left()", call -> inTurn(Terms.sub(position(call), Terms.integer(1))));
-        table.add(process, "right()", call -> inTurn(Terms.add(position(call), Terms.integer(1))));
+        addOfGroup(table, "position()", call -> Val.integer(position(call)));
+        addOfGroup(table, "inTurn(int)", call -> inTurn(call.term(1, Sort.INT)));
+        addOfGroup(table, "left()", call -> inTurn(Terms.sub(position(call), Terms.integer(1))));
+        addOfGroup(table, "right()", call -> inTurn(Terms.add(position(call), Terms.integer(1))));
         table.add(process, "coin()", ProcessMeanings::toss);
+    }
+
+    /** Adds a method that throws until the process has its place in a group. */
+    private static void addOfGroup(Meaning.Table table, String method, Meaning meaning) {
+        table.add(RoundProcess.class, method, call -> {
+            if (call.machine().target.inConstructor) {
+                throw new Unreadable(
+                        call.name()
+                                + "() in a constructor or a field initialiser, where there is no group yet; move it into init",
+                        call.name());
+            }
+            return meaning.of(call);
+        });
     }
 
     private static Term position(Call call) {
