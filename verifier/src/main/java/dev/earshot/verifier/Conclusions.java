@@ -19,6 +19,7 @@ import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -292,15 +293,22 @@ final class Conclusions {
         Support support = support(name, kind);
         Optional<Verdict> failed = support.own().stream()
                 .filter(this::isFailed)
+                // the reason of an obligation without a proof comes first
+                .sorted(Comparator.comparing(this::hasProof))
                 .map(obligation -> decided.get(obligation).report().verdict())
                 .reduce(Conclusions::worse);
-        if (failed.isPresent()) {
+        boolean lacksOthers = failed.filter(Verdict.Unknown.class::isInstance).isPresent()
+                && support.own().stream().allMatch(this::hasProof)
+                && support.shared().stream().anyMatch(each -> isFailed(each) && !hasProof(each) && each.isFoundation());
+        if (failed.isPresent() && !lacksOthers) {
             return failed.get();
         }
         if (support.own().isEmpty()) {
             return unknown("nothing is to be proved of it");
         }
-        List<String> unproved = unproved(support.shared());
+        List<String> unproved = unproved(support.shared().stream()
+                .filter(each -> !support.own().contains(each))
+                .toList());
         if (!unproved.isEmpty()) {
             return new Verdict.Given(unproved, unproved.stream().anyMatch(this::isBroken));
         }
@@ -311,6 +319,11 @@ final class Conclusions {
                 ? unknown("it is proved from states that no run was found to reach, in groups of up to"
                         + " seven processes, so it may say nothing: " + start(name))
                 : proved;
+    }
+
+    /** Whether it is valid, even if its premises are not known to be satisfiable. */
+    private boolean hasProof(Obligation obligation) {
+        return decided.get(obligation).shown().isPresent();
     }
 
     private boolean isBroken(String claim) {

@@ -20,8 +20,10 @@ import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.validation.JavaValues;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -53,6 +55,7 @@ final class Executions<P extends RoundProcess<?, ?>> {
     private final TransitionSystem system;
     private final Runs runs;
     private final List<String> cuts = new ArrayList<>();
+    private final Map<String, String> unscheduled = new HashMap<>();
     private boolean hasBroken;
     /** The effort that has gone into searches for smaller runs. */
     private long shortening;
@@ -76,6 +79,11 @@ final class Executions<P extends RoundProcess<?, ?>> {
     /** For each search that its budget has ended, a sentence that says where. */
     List<String> cuts() {
         return List.copyOf(cuts);
+    }
+
+    /** Why the run that the solver found for the claim cannot be executed, if that is for its coordinators. */
+    Optional<String> unscheduled(String claim) {
+        return Optional.ofNullable(unscheduled.get(claim));
     }
 
     /** Notes that a search has broken a claim, so that later searches are brief. */
@@ -308,7 +316,12 @@ final class Executions<P extends RoundProcess<?, ?>> {
         } catch (JavaValues.Rejected | ArithmeticException e) {
             return Optional.empty();
         }
-        return defined(() -> isAllowed(schedule) ? execution.apply(schedule) : Optional.empty());
+        try {
+            return defined(() -> isAllowed(schedule) ? execution.apply(schedule) : Optional.empty());
+        } catch (NotReproduced e) {
+            unscheduled.putIfAbsent(e.claim, runs.unscheduled(found.structure()).orElseThrow(() -> e));
+            return Optional.empty();
+        }
     }
 
     /** Whether the code of the constraints and the given conditions accepts the start, as their formulas did. */
@@ -418,7 +431,20 @@ final class Executions<P extends RoundProcess<?, ?>> {
         if (system.rounds().stream().anyMatch(Counterexamples::chooses)) {
             return Optional.empty();
         }
-        throw new AssertionError("the run found for \"" + claim.name() + "\" of " + protocol.name()
-                + " does not reproduce when the code is executed\n" + schedule);
+        throw new NotReproduced(
+                claim.name(),
+                "the run found for \"" + claim.name() + "\" of " + protocol.name()
+                        + " does not reproduce when the code is executed\n" + schedule);
+    }
+
+    private static final class NotReproduced extends AssertionError {
+        private static final long serialVersionUID = 1L;
+
+        private final String claim;
+
+        NotReproduced(String claim, String message) {
+            super(message);
+            this.claim = claim;
+        }
     }
 }

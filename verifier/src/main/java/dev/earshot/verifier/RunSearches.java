@@ -5,6 +5,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.counterexample.SampledRuns;
 import dev.earshot.verifier.obligation.Obligation;
@@ -431,5 +432,31 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
     /** A run that satisfies the enforced condition and violates the assumption. */
     Optional<Trace> unenforced(StatedClaim assumption) {
         return executions.findUnenforced(assumption);
+    }
+
+    /** No invariant helps an open claim if the solver has a run against it, even one that cannot be executed. */
+    ClaimReport withUnscheduled(ClaimReport claim) {
+        return executions
+                .unscheduled(claim.name())
+                .filter(any ->
+                        claim.verdict() instanceof Verdict.Unknown || claim.verdict() instanceof Verdict.NotInductive)
+                .map(why -> new Verdict.Unknown(
+                        "the solver's run against it " + why,
+                        Optional.empty(),
+                        "",
+                        "number the coordinators from 0, or use inTurn(k) for a fixed order"))
+                .map(verdict -> new ClaimReport(
+                        claim.name(),
+                        claim.kind(),
+                        claim.where(),
+                        verdict,
+                        claim.scope(),
+                        claim.obligations().stream()
+                                .map(it -> it.verdict().isGood()
+                                        ? it
+                                        : new ObligationReport(
+                                                it.name(), it.where(), verdict, it.effort(), it.time(), it.cached()))
+                                .toList()))
+                .orElse(claim);
     }
 }

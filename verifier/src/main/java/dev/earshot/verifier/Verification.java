@@ -464,7 +464,8 @@ final class Verification<P extends RoundProcess<?, ?>> {
             branches.ifPresent(it -> notes.addAll(it.await()));
             notes.addAll(runs.notes());
             Meeting.note(explored).ifPresent(notes::add);
-            return new Verdicts(decided, advised, explored, notes);
+            return new Verdicts(
+                    decided, advised.stream().map(runs::withUnscheduled).toList(), explored, notes);
         }
 
         /** Assumptions and conditions that are known to be possible in larger groups only. */

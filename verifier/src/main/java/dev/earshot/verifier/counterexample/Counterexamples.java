@@ -250,6 +250,11 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                     + " an operation is not defined, but the code does not come to it: it leaves a loop or a quantifier before,"
                     + " or assertions are disabled (java -ea enables them)");
         }
+        Optional<String> unscheduled = decoding.unscheduled();
+        if (unscheduled.isPresent()) {
+            return new Execution.Undefined(
+                    "the counterexample found among " + group(decoding) + " " + unscheduled.get());
+        }
         throw new AssertionError("the model that refutes \"" + obligation.name() + "\" of " + protocol.name()
                 + " does not reproduce: the real code gives " + states + " and "
                 + violation.map(it -> "breaks \"" + it.claim() + "\"").orElse("breaks nothing") + "\n" + schedule

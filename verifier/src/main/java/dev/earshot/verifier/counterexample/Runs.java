@@ -272,6 +272,11 @@ public final class Runs {
         return new Schedule(type.getName(), parameters, initially.inputs(), coordinators, coins, heard);
     }
 
+    /** Why {@link #schedule} lacks a coordinator of the run; empty if it has all. */
+    public Optional<String> unscheduled(Structure run) {
+        return new StructureReader(system, run).unscheduled();
+    }
+
     /** The structure of a run as it is at one moment, under the names that the system uses. */
     private Structure at(Structure run, int moment) {
         Structure.Builder builder = run.toBuilder();

@@ -42,6 +42,9 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private static final int LARGEST_USUAL = 13;
     /** Some groups up to this size are, and the smallest that the constraints allow. */
     private static final int LARGEST = 32;
+
+    /** If they allow none of those, the smallest group up to this size is. */
+    private static final int LARGEST_LEAST = 128;
     /** Groups up to this size have some long runs. */
     private static final int SMALL = 5;
 
@@ -101,7 +104,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private final Map<String, Trace> found = new LinkedHashMap<>();
     private final Map<Group, Optional<GuidedRuns<P>>> groups = new HashMap<>();
     /** By group size, the effort that it may still spend; a long run leaves a debt. */
-    private final long[] credit = new long[LARGEST + 1];
+    private final long[] credit = new long[LARGEST_LEAST + 1];
 
     private final IntSummaryStatistics sampled = new IntSummaryStatistics();
     private int longest;
@@ -177,7 +180,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     /** Lies are listed for each group, which takes long in large ones. */
     private List<Integer> sizes(boolean altered) {
         List<Integer> sizes = new ArrayList<>();
-        for (int n = 1; n <= LARGEST; n++) {
+        for (int n = 1; n <= (sizes.isEmpty() && !altered ? LARGEST_LEAST : LARGEST); n++) {
             boolean further = stage == Stage.THOROUGH && !altered;
             if ((n <= LARGEST_USUAL || sizes.size() < LEAST_GROUPS || further) && parameters.allows(n)) {
                 sizes.add(n);

@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads a structure of the logic back as a state, heard-of sets and choices. */
 final class StructureReader {
@@ -155,7 +156,7 @@ final class StructureReader {
         if (!structure.functions().contains(Vocabulary.COORDINATOR)) {
             return List.of();
         }
-        long largest = last;
+        long largest = Math.min(last, LARGEST_NUMBER);
         for (Map.Entry<List<Value>, Value> entry :
                 structure.table(Vocabulary.COORDINATOR).entrySet()) {
             long number = ((Value.Int) entry.getKey().get(0)).value();
@@ -171,6 +172,20 @@ final class StructureReader {
             coordinators.add(Pid.of(((Value.Process) given).index()));
         }
         return coordinators;
+    }
+
+    /** Why no schedule has the coordinators of the structure; empty if one has. */
+    Optional<String> unscheduled() {
+        return structure.table(Vocabulary.COORDINATOR).entrySet().stream()
+                .flatMap(entry -> {
+                    long number = ((Value.Int) entry.getKey().get(0)).value();
+                    boolean inTurn = ((Value.Process) entry.getValue()).index() == Math.floorMod(number, n());
+                    return inTurn || (0 <= number && number <= LARGEST_NUMBER)
+                            ? Stream.empty()
+                            : Stream.of("needs " + entry.getValue() + " as the coordinator with the number " + number
+                                    + ", and an executed run can choose only those numbered 0 to " + LARGEST_NUMBER);
+                })
+                .findFirst();
     }
 
     /** The coins that {@code init} tosses. */
