@@ -76,6 +76,7 @@ public final class Overflows {
                 .max(Comparator.comparing(
                         excess -> symbols.largest(excess.estimate().form())))
                 .map(this::explanation)
+                .or(() -> round == Arithmetic.INIT ? Optional.of(ofInput(List.of(), "a wider type")) : Optional.empty())
                 .orElseGet(() -> new Explanation(
                         "no bound was proved on " + names(fields(flow.read(now)), "its operands"),
                         "state one as an invariant, or test it before the operation"));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
  * What the obligations of a system take for granted although no author stated it and no proof shows it. Every hypothesis
  * counts unless it is known to be stated, so a new kind of premise is checked without being listed here.
  *
- * @param demands the goals that the code of the process does not fail
+ * @param demands the goals that the code of a step does not fail
  */
 @NullMarked
 record AddedPremises(List<Premise> premises, List<Demand> demands) {
@@ -32,7 +32,8 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
     /** A goal about operations. Whatever excuses a fault in it is a premise too. */
     record Demand(int round, Origin origin, Term goal) {}
 
-    static final Set<Origin> OF_PROCESS = Set.of(Origin.INIT, Origin.OUTPUT, Origin.SEND, Origin.UPDATE);
+    private static final Set<Origin> EXECUTED =
+            Set.of(Origin.INIT, Origin.GIVEN, Origin.OUTPUT, Origin.SEND, Origin.UPDATE);
 
     static AddedPremises of(TransitionSystem system, List<Obligation> obligations) {
         List<GoodRounds.Link> links = system.terminations().stream()
@@ -57,7 +58,7 @@ record AddedPremises(List<Premise> premises, List<Demand> demands) {
             sequent.hypotheses().stream()
                     .filter(each -> !stated.contains(each) && !isEnforced(system, obligation, each))
                     .forEach(each -> premises.add(new Premise(obligation.round(), origin.stage(), met, each)));
-            if (OF_PROCESS.contains(origin)) {
+            if (EXECUTED.contains(origin)) {
                 demands.add(
                         new Demand(obligation.round(), origin, sequent.goal().formula()));
             }

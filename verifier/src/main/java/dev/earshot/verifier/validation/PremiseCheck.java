@@ -139,7 +139,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
             require(Stage.CONSTRUCTION, inputs);
             boolean isGiven = init.processes().size() < world.n || isGiven();
             if (holds(read.initial().defined(), inputs)) {
-                require(Stage.INITIAL_STATE, with(simplified.initial().updates(), Tense.INITIAL, inputs));
+                require(Stage.INITIAL_STATE, initialised());
                 checkRound();
             } else if (isGiven) {
                 requireNoticed(Origin.INIT, inputs);
@@ -156,8 +156,8 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
                 Spec.Assumption<P> given = instance.spec().given().get(i);
                 boolean[] holds = {false};
                 if (Compared.thrownBy(() -> holds[0] = given.claim().holds(start)) != null) {
-                    // it has not excluded the inputs
-                    return true;
+                    // it has not excluded the inputs, but may have a false goal of its own
+                    return !isNoticed(Origin.GIVEN, initialised());
                 }
                 Structure state = world.startedAs(
                         init.processes().stream().map(instance.fields()::values).toArray(Object[][]::new));
@@ -176,10 +176,14 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
             return true;
         }
 
+        private Structure initialised() {
+            return with(simplified.initial().updates(), Tense.INITIAL, init.known());
+        }
+
         private void checkRound() {
             RoundRelation round = simplified.rounds().get(world.index);
             new RoundCase<>(instance, List.of(read), world, comparison).compare();
-            Structure start = arrived(round, with(simplified.initial().updates(), Tense.INITIAL, init.known()));
+            Structure start = arrived(round, initialised());
             Structure step = new Choices(round.process(), round.coins(), world).made(start, round.operators());
 
             require(Stage.ROUND_START, step);
@@ -222,10 +226,14 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
             return passes;
         }
 
-        private void requireNoticed(Origin origin, Structure step) {
-            if (added.demands().stream()
+        private boolean isNoticed(Origin origin, Structure step) {
+            return added.demands().stream()
                     .filter(each -> each.origin() == origin && isHere(each.round(), origin.stage()))
-                    .allMatch(each -> Evaluator.holds(each.goal(), step))) {
+                    .anyMatch(each -> !Evaluator.holds(each.goal(), step));
+        }
+
+        private void requireNoticed(Origin origin, Structure step) {
+            if (!isNoticed(origin, step)) {
                 throw broken(origin + " throws or overflows, and no goal is false", step);
             }
         }

@@ -22,6 +22,12 @@ record Subject(long seed, String name, String source, List<String> parameters, O
                 Optional.empty());
     }
 
+    /** A protocol with extreme values. */
+    static Subject extreme(long seed) {
+        String name = "Extreme" + seed;
+        return new Subject(seed, name, new ExtremeSource(seed).text(name), List.of(), Optional.empty());
+    }
+
     /** A protocol over all types, with all kinds of claims. */
     static Subject typed(long seed) {
         TypedSource source = new TypedSource("Typed" + seed, seed);
