@@ -16,6 +16,12 @@
   </files>
 
   <fileSets>
+    <fileSet>
+      <directory>../cli/src/main/resources/dev/earshot/cli/launcher</directory>
+      <outputDirectory>lib/earshot/launcher</outputDirectory>
+      <excludes><exclude>build.sh</exclude></excludes>
+      <lineEnding>unix</lineEnding>
+    </fileSet>
     <fileSet><directory>src/main/licenses</directory><outputDirectory>lib/earshot/licenses</outputDirectory></fileSet>
     <fileSet><directory>../target/repository</directory><outputDirectory>lib/earshot/repository</outputDirectory></fileSet>
     <fileSet>

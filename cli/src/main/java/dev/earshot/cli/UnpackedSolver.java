@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.zip.ZipEntry;
@@ -42,8 +43,8 @@ final class UnpackedSolver {
         Path unpacked = classPath.get(0);
         for (Path jar : classPath) {
             if (jar.getFileName().toString().startsWith("z3-turnkey-") && !Files.exists(unpacked)) {
-                Path fresh = unpacked.resolveSibling(
-                        unpacked.getFileName() + "." + ProcessHandle.current().pid());
+                // containers that share the folder have equal process ids
+                Path fresh = unpacked.resolveSibling(unpacked.getFileName() + "." + UUID.randomUUID());
                 try {
                     copy(jar, folder, fresh);
                     Files.setLastModifiedTime(fresh, WRITTEN);

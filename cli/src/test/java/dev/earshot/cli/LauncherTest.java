@@ -27,6 +27,10 @@ class LauncherTest {
     private static final String NEED_JAVA =
             "Earshot needs a JDK of version 17 or newer; install one and set JAVA_HOME to its folder\n";
 
+    private static final String LAUNCHER = "cli/src/main/resources/dev/earshot/cli/launcher";
+    private static final String PRINT_ARGUMENTS =
+            "for word; do case $word in @*) grep '^-' \"${word#@}\" ;; *) printf '%s\\n' \"$word\" ;; esac; done\n";
+
     @TempDir
     Path folder;
 
@@ -36,6 +40,7 @@ class LauncherTest {
     void make_a_clone_with_tools_that_write_down_their_calls() throws IOException {
         clone = Files.createDirectories(folder.resolve("a clone"));
         Files.copy(Repository.root().resolve("earshot"), clone.resolve("earshot"));
+        copyLauncher(clone.resolve(LAUNCHER).getParent());
         for (String module : List.of("cli", "specs")) {
             write(clone.resolve(module + "/pom.xml"), "<project/>");
             write(clone.resolve(module + "/src/main/java/A.java"), "class A {}");
@@ -51,6 +56,11 @@ class LauncherTest {
                 """.formatted(folder));
         // everything is old, so that what the test touches is newer than what it builds
         touchAll(Instant.parse("2020-01-01T00:00:00Z"));
+    }
+
+    private static void copyLauncher(Path into) throws IOException {
+        assertThat(Transcript.copy(Repository.root().resolve(LAUNCHER), Files.createDirectories(into)))
+                .isEmpty();
     }
 
     private void java(String version) throws IOException {
@@ -288,7 +298,7 @@ class LauncherTest {
 
     @Test
     void a_member_of_a_log_gets_the_optimising_compiler_and_ends_without_memory() throws Exception {
-        script(folder.resolve("jdk/bin/java"), "printf '%s\\n' \"$@\"\n");
+        script(folder.resolve("jdk/bin/java"), PRINT_ARGUMENTS);
 
         assertThat(launch(Map.of(), "log", "serve").text())
                 .contains("\n-XX:+ExitOnOutOfMemoryError\n")
@@ -303,12 +313,12 @@ class LauncherTest {
         "simulate X --runs 50000, -XX:MaxInlineLevel=9, -XX:MaxInlineLevel=9",
         "simulate X --runs 50000, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2",
         "verify X, '', -XX:TieredStopAtLevel=1",
-        "verify --no-cache --all, '', -XX:MaxInlineLevel=6 -XX:-OmitStackTraceInFastThrow",
+        "verify --no-cache --all, '', -XX:-OmitStackTraceInFastThrow -XX:MaxInlineLevel=6",
         "verify --all, -XX:TieredStopAtLevel=2, -XX:TieredStopAtLevel=2"
     })
     void only_a_long_simulation_and_the_catalogue_get_the_optimising_compiler(String command, String own, String flag)
             throws Exception {
-        script(folder.resolve("jdk/bin/java"), "printf '%s\\n' \"$@\"\n");
+        script(folder.resolve("jdk/bin/java"), PRINT_ARGUMENTS);
 
         Launched launched = launch(Map.of("EARSHOT_JAVA_OPTS", own), command.split(" "));
 
@@ -354,6 +364,7 @@ class LauncherTest {
         write(tree.resolve("lib/earshot/earshot-cli.jar"), jar);
         write(tree.resolve("lib/earshot/lib/" + jar + ".jar"), "");
         write(tree.resolve("share/doc/earshot/README.md"), "");
+        copyLauncher(tree.resolve("lib/earshot"));
         script(tree.resolve("bin/earshot"), Files.readString(clone.resolve("earshot")));
         write(clone.resolve("pom.xml"), "<project>\n  <version>1.0</version>\n</project>\n");
         touchAll(Instant.parse("2020-01-01T00:00:00Z"));

@@ -44,7 +44,7 @@ class NewCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--name=Ballot, 12", "--from=EIGByz, 12", "--gradle, 14"})
+    @CsvSource({"--name=Ballot, 22", "--from=EIGByz, 22", "--gradle, 24"})
     void no_template_leaves_a_gap(String option, int count) throws IOException {
         Ran.in(folder, "new", "vote", option);
 

@@ -88,6 +88,7 @@ enum BuildTool {
                 "version", Templates.version(),
                 "repositories", repositories(),
                 "dependencies", dependencies(starter.usesCatalogue()),
+                "compiler", String.join(this == MAVEN ? " " : "\", \"", LauncherFiles.compilerOptions()),
                 "steps", Templates.text(templates + "steps.yml"));
         Map<String, String> files = new LinkedHashMap<>();
         files.put(".gitignore", Templates.text(templates + "gitignore"));
@@ -113,10 +114,10 @@ enum BuildTool {
         };
     }
 
-    /** The project's script {@code earshot}. */
-    String script() {
+    /** The part of the project's script that calls this tool. */
+    String buildScript() {
         return Templates.filled(
-                "earshot.sh",
+                "build.sh",
                 switch (this) {
                     case MAVEN ->
                         Map.of(

@@ -116,7 +116,8 @@ record ProjectFolder(Path root, Path shown) {
         tool.launcherBuild().forEach((file, text) -> files.write(HOME + "/" + file, text));
         files.write(HOME + "/.gitignore", Templates.text("earshot.gitignore"));
         files.write(HOME + "/.gitattributes", Templates.text("earshot.gitattributes"));
-        files.writeScript(SCRIPT, tool.script());
+        LauncherFiles.of(tool).forEach((file, text) -> files.write(HOME + "/" + file, text));
+        files.writeScript(SCRIPT, Templates.text("earshot.sh"));
         List<String> edited = new ArrayList<>();
         append(files, ".gitattributes", "/" + SCRIPT + " ", "text eol=lf", edited);
         if (tool == BuildTool.MAVEN) {

@@ -17,8 +17,8 @@ tasks.withType<JavaCompile>().configureEach {
 tasks.test {
     useJUnitPlatform()
     maxHeapSize = "2g"
-    // Z3 is native code
-    jvmArgs("--enable-native-access=ALL-UNNAMED")
+    // Z3 is native code, and proofs take less CPU without the optimising compiler
+    jvmArgs("--enable-native-access=ALL-UNNAMED", "@compiler@")
     // the message of a failure has the counterexample and the command that replays it
     testLogging.exceptionFormat = TestExceptionFormat.FULL
 }

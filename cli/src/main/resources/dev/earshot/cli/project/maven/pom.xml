@@ -32,8 +32,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- Z3 is native code -->
-          <argLine>--enable-native-access=ALL-UNNAMED</argLine>
+          <!-- Z3 is native code, and proofs take less CPU without the optimising compiler -->
+          <argLine>--enable-native-access=ALL-UNNAMED @compiler@</argLine>
         </configuration>
       </plugin>
       <plugin>

@@ -1,0 +1,147 @@
+# shellcheck shell=sh
+# Starts the JVM of a command, for a clone, an installation and a project alike. Loaded after java.sh. The caller
+# defines fail, sets launcher to this folder, and calls choose_options, optionally use_class_archive, and start.
+: "${launcher:?}" "${java:?}" "${real:?}" "${major:?}"
+archive=
+
+# what cannot be written must not look like success: without stdout the first file that Java opens would take its place
+(: 3>&1) 2>/dev/null || fail 'stdout is closed; give it a file or /dev/null'
+
+# in the locale C, Java would read letters beyond ASCII in arguments and names of files as question marks
+case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
+  C | POSIX)
+    LC_ALL=C.UTF-8
+    export LC_ALL
+    ;;
+esac
+
+# Sets options to the names of the argument files for the command line "$@". earshot.cmd chooses among the same files.
+choose_options() {
+  command=${1:-}
+  collector=collector young=young-generation compiler=quick-compiler inlining=inlining
+  yield_to_user
+  [ "$command" = verify ] || young=
+  case $command in
+    # where code of ours runs long, not the solver, the optimising compiler is worth what it costs
+    run | sample | node | propose | worker | log) compiler= ;;
+    simulate)
+      previous=
+      for argument; do
+        case $previous=$argument in
+          # from 20000 runs on
+          --runs=[2-9]???? | --runs=[1-9]?????* | *=--runs=[2-9]???? | *=--runs=[1-9]?????*) compiler=${compiler:+$inlining} ;;
+        esac
+        previous=$argument
+      done
+      ;;
+    verify)
+      for argument; do
+        [ "$argument" != --all ] || compiler=${compiler:+$inlining catalogue}
+      done
+      ;;
+  esac
+  options="$collector $young $compiler"
+  case $command in node | log) options="$options member" ;; esac
+  [ "$major" -lt 23 ] || options="$options jdk23"
+}
+
+# A default is left out where the user has chosen: Java refuses two collectors, and lets its command line win over
+# its own variables.
+yield_to_user() {
+  customised='' debugged=''
+  # options are split at blanks, and -Xlog:gc* names no files
+  set -f
+  given="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${EARSHOT_JAVA_OPTS:-} ${_JAVA_OPTIONS:-}"
+  for option in $given; do
+    customised=yes
+    option=${option#[\"\']}
+    case ${option%[\"\']} in
+      -XX:+UseSerialGC) ;;
+      -XX:-UseSerialGC | -XX:+UseParallelGC | -XX:+UseG1GC | -XX:+UseZGC | -XX:+UseShenandoahGC | -XX:+UseEpsilonGC \
+        | -XX:+AggressiveHeap) collector='' young='' ;;
+      # a heap that may be too small for that young generation
+      -Xm[sx]*[0-9][0-9][0-9][0-9][mM] | -Xm[sx][2-9][0-9][0-9][mM] | -Xm[sx]*[gG]) ;;
+      -Xm[snx]* | -XX:*NewSize=* | -XX:NewRatio=* | -XX:*HeapSize=* | -XX:MaxRAM*) young= ;;
+      -XX:*Tiered* | -XX:CompilationMode=*) compiler= ;;
+      -XX:*Inline*) inlining= ;;
+      # a file of options may hold any of these
+      @* | -XX:VMOptionsFile=* | -XX:Flags=*) collector='' young='' compiler='' ;;
+      -agentlib:jdwp* | -Xrunjdwp*) debugged=yes ;;
+    esac
+  done
+}
+
+# Sets archive to a class archive (JEP 310) for the jars of the class path $1, in the folder $2 or else in the user's
+# cache. It is made if it is missing or outdated; archive stays empty if that fails.
+use_class_archive() {
+  # an archive fits one JVM, and holds the paths of the jars
+  name=$(printf '%s\n' "$real" "$1" | cksum)
+  name=${name%% *}-$major.jsa
+  archive=$2/$name
+  outdated "$1" || return 0
+  writable || archive=${XDG_CACHE_HOME:-${HOME:-$2}/.cache}/earshot/cds/$name
+  outdated "$1" || return 0
+  { writable && dump_classes "$1"; } || archive=
+}
+
+outdated() {
+  [ -e "$archive" ] || return 0
+  rest=$real:$1:
+  while [ -n "$rest" ]; do
+    # shellcheck disable=SC3013 # dash, bash, ksh and BusyBox have it
+    if [ "${rest%%:*}" -nt "$archive" ]; then return 0; fi
+    rest=${rest#*:}
+  done
+  return 1
+}
+
+writable() {
+  mkdir -p "${archive%/*}" 2>/dev/null && [ -w "${archive%/*}" ]
+}
+
+# The archive is static: a dynamic one leaves out libraries with old class files, such as picocli and ASM.
+dump_classes() (
+  # a random name, since containers that share the folder have equal process ids
+  fresh=$(mktemp -d "$archive.XXXXXX") || exit
+  trap 'rm -rf "$fresh"' EXIT
+  trap 'exit 130' INT
+  trap 'exit 143' TERM
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
+  "$java" -XX:DumpLoadedClassList="$fresh/classes" "@$launcher/quick-compiler.args" "@$launcher/collector.args" \
+    -cp "$1" dev.earshot.cli.Rehearsal \
+    && "$java" -Xshare:dump -XX:SharedClassListFile="$fresh/classes" -XX:SharedArchiveFile="$fresh/archive" \
+      "@$launcher/collector.args" -cp "$1" \
+    && mv -f "$fresh/archive" "$archive"
+) </dev/null >/dev/null 2>&1
+
+# Becomes the JVM. $1 says how to repair this Earshot; the other arguments are Java's, and override the chosen options.
+start() {
+  repair=$1
+  shift
+  [ ! -t 1 ] || set -- -Dearshot.out.terminal=true "$@"
+  [ ! -t 2 ] || set -- -Dearshot.err.terminal=true "$@"
+  for name in $options; do
+    [ -r "$launcher/$name.args" ] || fail "'$launcher/$name.args' cannot be read; $repair"
+    set -- "@$launcher/$name.args" "$@"
+  done
+  if [ -n "$archive" ]; then
+    set -- -XX:SharedArchiveFile="$archive" -Xshare:auto '-Xlog:cds*=off' "$@"
+    # moving the archive to a random address takes half of the JVM's start, so only a verification does without that
+    [ "$command" != verify ] || set -- -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "$@"
+  fi
+
+  # A JVM that cannot start exits with 1, the code of a refuted claim, and after exec nobody is left to correct that. So
+  # a start that may fail is tried first, without running the command. A debugger would attach to the trial.
+  # A class archive shows that this Java starts these jars, given the default options and limits.
+  starts=${archive:+yes}
+  [ -z "$customised" ] || starts=
+  # shellcheck disable=SC3045 # dash, bash, ksh and BusyBox have these
+  case $(ulimit -v 2>/dev/null; ulimit -d 2>/dev/null) in
+    *[0-9]*) starts= ;;
+  esac
+  if [ -z "$starts$debugged" ] && ! said=$("$java" --dry-run "$@" </dev/null 2>&1); then
+    [ -z "$said" ] || printf '%s\n' "$said" >&2
+    fail "'$java' cannot start Earshot, see above; check EARSHOT_JAVA_OPTS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS and ulimit -v, or $repair"
+  fi
+  exec "$java" "$@"
+}
