@@ -142,10 +142,12 @@ row() {
     simulate)
       both simulate LastVoting --n 5 --loss 0.1 --runs 60000 --seed 1
       tail -n 1 "$work/out" | cmp -s - "$work/other" || { echo 'the two releases simulate different runs' >&2; exit 1; }
+      # shellcheck disable=SC2016 # Markdown
       pair '`simulate LastVoting --n 5 --loss 0.1 --runs 60000`, wall s' "$wall" "$other_wall"
       ;;
     explore)
       both explore UniformVoting --n 9
+      # shellcheck disable=SC2016 # Markdown
       pair '`explore UniformVoting --n 9`, CPU s' "$cpu" "$other_cpu"
       ;;
     *) echo "benchmarks/run loop: there is no row $1" >&2 && exit 3 ;;
