@@ -38,7 +38,8 @@ class LinksTest {
     @Test
     void the_first_screen_of_the_readme_has_the_commands_to_install_run_and_test() throws IOException {
         assertThat(String.join("\n", Files.readAllLines(README).subList(0, 30)))
-                .contains("earshot install ", "$ earshot run ", "$ mvn -B verify");
+                .containsSubsequence(
+                        "$ ./earshot verify LastVoting", "$ mvn -B verify", "earshot install ", "$ earshot run ");
     }
 
     @Test
