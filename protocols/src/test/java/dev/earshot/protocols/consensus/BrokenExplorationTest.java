@@ -7,12 +7,11 @@ import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Exploring finds agreement broken by each flaw, at the least n, in the fewest rounds. */
+/** Exploring finds agreement broken by each flaw, at the least n, in the fewest rounds. {@link CatalogueMutantsTest} explores the costly ones. */
 class BrokenExplorationTest {
     @ParameterizedTest
     @CsvSource({
@@ -74,29 +73,10 @@ class BrokenExplorationTest {
         assertBreaks(Protocol.of(() -> new BrokenChandraToueg<Integer>(flaw)), n, rounds);
     }
 
-    @Tag("heavy")
-    @ParameterizedTest
-    @CsvSource({
-        "COLLECT_FROM_ANY, 3, 6",
-        "IGNORE_TIMESTAMPS, 3, 6",
-        "DECIDE_ON_ANY_ACKNOWLEDGEMENT, 3, 6",
-        "ALL_ACKNOWLEDGE, 3, 6"
-    })
-    void chandra_toueg_in_two_phases(BrokenChandraToueg.Flaw flaw, int n, int rounds) {
-        chandra_toueg(flaw, n, rounds);
-    }
-
     @ParameterizedTest
     @CsvSource({"VOTE_FOR_ANY, 3, 3", "HALF_THRICE, 2, 3"})
     void new_algorithm(BrokenNewAlgorithm.Flaw flaw, int n, int rounds) {
         assertBreaks(Protocol.of(() -> new BrokenNewAlgorithm<Integer>(flaw)), n, rounds);
-    }
-
-    @Tag("heavy")
-    @ParameterizedTest
-    @CsvSource({"IGNORE_TIMESTAMPS, 3, 6", "PICK_FROM_ANY, 3, 6", "DECIDE_ON_ANY_VOTE, 3, 6"})
-    void new_algorithm_in_two_phases(BrokenNewAlgorithm.Flaw flaw, int n, int rounds) {
-        new_algorithm(flaw, n, rounds);
     }
 
     @ParameterizedTest
@@ -111,43 +91,9 @@ class BrokenExplorationTest {
         assertBreaks(Protocol.of(() -> new BrokenLastVoting<Integer>(flaw)), n, rounds);
     }
 
-    @Tag("heavy")
-    @ParameterizedTest
-    @CsvSource({"IGNORE_TIMESTAMPS, 3, 8", "KEEP_THE_TIMESTAMP, 3, 8"})
-    void last_voting_with_wrong_timestamps(BrokenLastVoting.Flaw flaw, int n, int rounds) {
-        last_voting(flaw, n, rounds);
-    }
-
-    @Tag("heavy")
-    @ParameterizedTest
-    @CsvSource({
-        "COLLECT_FROM_ANY, 3, 8",
-        "READY_ON_ANY_ACKNOWLEDGEMENT, 3, 8",
-        "STAY_COMMITTED, 3, 12",
-        "ALL_ACKNOWLEDGE, 3, 8",
-        "DECIDE_BEFORE_READY, 3, 8"
-    })
-    void last_voting_among_three(BrokenLastVoting.Flaw flaw, int n, int rounds) {
-        assertBreaks(Protocol.of(() -> new BrokenLastVoting<Integer>(flaw)), n, rounds);
-    }
-
     @ParameterizedTest
     @CsvSource({"HALF_TWICE, 2, 6"})
     void short_last_voting(BrokenShortLastVoting.Flaw flaw, int n, int rounds) {
-        assertBreaks(Protocol.of(() -> new BrokenShortLastVoting<Integer>(flaw)), n, rounds);
-    }
-
-    @Tag("heavy")
-    @ParameterizedTest
-    @CsvSource({"IGNORE_TIMESTAMPS, 3, 6"})
-    void short_last_voting_with_wrong_timestamps(BrokenShortLastVoting.Flaw flaw, int n, int rounds) {
-        short_last_voting(flaw, n, rounds);
-    }
-
-    @Tag("heavy")
-    @ParameterizedTest
-    @CsvSource({"COLLECT_FROM_ANY, 3, 6", "DECIDE_ON_ANY_ACKNOWLEDGEMENT, 3, 6", "ALL_ACKNOWLEDGE, 3, 6"})
-    void short_last_voting_among_three(BrokenShortLastVoting.Flaw flaw, int n, int rounds) {
         assertBreaks(Protocol.of(() -> new BrokenShortLastVoting<Integer>(flaw)), n, rounds);
     }
 

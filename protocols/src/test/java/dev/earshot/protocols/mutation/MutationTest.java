@@ -8,7 +8,6 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,13 +38,6 @@ class MutationTest {
             refuted += fate instanceof Fate.Refuted ? 1 : 0;
         }
         assertThat(refuted).isPositive();
-    }
-
-    @Tag("heavy")
-    @ParameterizedTest
-    @ValueSource(strings = {"LastVoting", "ShortLastVoting", "TwoPhaseCommit"})
-    void the_same_holds_for_larger_algorithms(String name) {
-        of_a_sample_of_mutants_only_those_with_a_reason_are_proved(name);
     }
 
     @Test
