@@ -8,7 +8,6 @@ import dev.earshot.verifier.bytecode.Reader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,11 +20,6 @@ class AllMutantsTest {
 
     /** The slices share the judges, which cache the proofs of the original algorithms. */
     private static final Map<String, Judge> JUDGES = new HashMap<>();
-
-    @AfterAll
-    static void dropJudges() {
-        JUDGES.clear();
-    }
 
     private static void judge(int slice) {
         assertAll(Catalog.entries().stream()

@@ -3,6 +3,7 @@ package dev.earshot.protocols.mutation;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
@@ -11,10 +12,13 @@ import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Decides mutants: first by small groups, then by proof; what is refuted is tried to be proved all the same. */
 final class Judge {
@@ -30,6 +34,13 @@ final class Judge {
 
     private final Prover doubter = new Prover(settings(new Effort(1_000_000, 4_000_000), 1_000_000));
 
+    /** A mutant leaves most obligations unchanged. The solver is asked each question about those once. */
+    private final Set<Object> unchanged = new HashSet<>();
+
+    private final Map<List<?>, SearchResult> searches = new HashMap<>();
+    private final Map<Sequent, Boolean> obvious = new HashMap<>();
+    private final Map<List<Sequent.Labelled>, Boolean> possible = new HashMap<>();
+
     private final Original original;
     private final List<Mutant> mutants;
 
@@ -37,6 +48,14 @@ final class Judge {
     Judge(TransitionSystem system) {
         original = new Original(system, this::isObvious, this::isProved);
         mutants = Mutations.of(system);
+        for (Obligation obligation : Obligations.of(system)) {
+            unchanged.add(sequent(obligation));
+            unchanged.add(obligation.consistent());
+        }
+    }
+
+    private <K, V> V cached(Object subject, Map<K, V> cache, K key, Supplier<V> answer) {
+        return unchanged.contains(subject) ? cache.computeIfAbsent(key, absent -> answer.get()) : answer.get();
     }
 
     /**
@@ -70,7 +89,8 @@ final class Judge {
         }
         Set<List<Sequent.Labelled>> premises = new HashSet<>();
         for (Obligation obligation : obligations) {
-            if (premises.add(obligation.consistent()) && !isPossible(obligation)) {
+            List<Sequent.Labelled> own = obligation.consistent();
+            if (premises.add(own) && !cached(own, possible, own, () -> isPossible(obligation))) {
                 return new Fate.Vacuous(obligation.name());
             }
         }
@@ -99,7 +119,7 @@ final class Judge {
     }
 
     private boolean isObvious(Sequent sequent) {
-        return prover.proveForAll(sequent) instanceof Outcome.Proved;
+        return cached(sequent, obvious, sequent, () -> prover.proveForAll(sequent) instanceof Outcome.Proved);
     }
 
     private boolean isProved(Sequent sequent) {
@@ -109,12 +129,16 @@ final class Judge {
     private Optional<Fate> refuted(Mutant mutant, List<Obligation> obligations, Prover searcher, int least, int most) {
         for (int n = least; n <= most; n++) {
             for (Obligation obligation : obligations) {
-                if (searcher.refute(sequent(obligation), n) instanceof SearchResult.Found found) {
+                if (search(searcher, sequent(obligation), n) instanceof SearchResult.Found found) {
                     return Optional.of(doubted(mutant, obligation, n, found.structure()));
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private SearchResult search(Prover searcher, Sequent sequent, int n) {
+        return cached(sequent, searches, List.of(searcher, sequent, n), () -> searcher.refute(sequent, n));
     }
 
     private Fate doubted(Mutant mutant, Obligation obligation, int n, Structure counterexample) {
