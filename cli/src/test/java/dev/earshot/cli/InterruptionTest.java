@@ -218,31 +218,31 @@ class InterruptionTest {
     @Test
     @Tag("heavy")
     void ctrl_c_at_many_random_moments_ends_explore() throws Exception {
-        pressCtrlC(25, 9_000, EXPLORE);
+        pressCtrlC(25, 3_000, EXPLORE);
     }
 
     @Test
     @Tag("heavy")
     void ctrl_c_at_many_random_moments_ends_run() throws Exception {
-        pressCtrlC(25, 9_000, RUN);
+        pressCtrlC(25, 3_000, RUN);
     }
 
     @Test
     @Tag("heavy")
     void ctrl_c_at_many_random_moments_ends_simulate() throws Exception {
-        pressCtrlC(25, 9_000, SIMULATE);
+        pressCtrlC(25, 3_000, SIMULATE);
     }
 
     @Test
     @Tag("heavy")
     void ctrl_c_at_many_random_moments_ends_sample() throws Exception {
-        pressCtrlC(25, 9_000, SAMPLE);
+        pressCtrlC(25, 3_000, SAMPLE);
     }
 
     @Test
     @Tag("heavy")
     void ctrl_c_at_many_random_moments_ends_experiment() throws Exception {
-        pressCtrlC(25, 9_000, EXPERIMENT);
+        pressCtrlC(25, 3_000, EXPERIMENT);
     }
 
     /** Neither ignored nor a crash: the native solver has a handler of its own, which must not be there. */
