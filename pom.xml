@@ -53,7 +53,7 @@
     <test.compiler.long>-XX:Tier4InvocationThreshold=200000 -XX:Tier4MinInvocationThreshold=24000 -XX:Tier4CompileThreshold=600000 -XX:Tier4BackEdgeThreshold=1600000 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OmitStackTraceInFastThrow</test.compiler.long>
     <!-- the phase in which a module's artifacts go to target/repository; none for what is not published -->
     <publish.phase>package</publish.phase>
-    <test.groups.excluded>heavy,catalogue,slow</test.groups.excluded>
+    <test.groups.excluded>heavy,catalogue,slow,medium</test.groups.excluded>
     <!-- whether small examples are verified with the full budgets -->
     <earshot.test.full>false</earshot.test.full>
     <golden.update>false</golden.update>
@@ -263,6 +263,14 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- adds the tests tagged medium, in the same JVMs and with the same budgets as the quick ones -->
+      <id>medium</id>
+      <activation><property><name>env.EARSHOT_MEDIUM_TESTS</name></property></activation>
+      <properties>
+        <test.groups.excluded>heavy,catalogue,slow</test.groups.excluded>
+      </properties>
     </profile>
     <profile>
       <!-- long suites: large n, many seeds -->

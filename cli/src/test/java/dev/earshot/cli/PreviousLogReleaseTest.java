@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Upgrades three real members of the key-value store of the previous release, whose {@code earshot-cli.jar} the
  * property {@code previous.jar} names. A client writes at each member for as long as that runs.
  */
-@Tag("heavy")
+@Tag("slow")
 class PreviousLogReleaseTest {
     private static final String PREVIOUS = System.getProperty("previous.jar", "");
     private static final String OWN = System.getProperty("java.class.path");
@@ -62,7 +62,10 @@ class PreviousLogReleaseTest {
 
     @Test
     void its_members_are_replaced_one_at_a_time_and_no_acknowledged_write_is_lost() throws Exception {
-        assumeTrue(!PREVIOUS.isEmpty(), "-Dprevious.jar names no earlier release");
+        assumeTrue(!PREVIOUS.isEmpty() || System.getenv("CI") != null, "-Dprevious.jar names no earlier release");
+        assertThat(Path.of(PREVIOUS))
+                .as("-Dprevious.jar; .ci/previous-release builds it")
+                .isRegularFile();
         Loopback.write(folder, 3, "tls {}");
         assertThat(Ran.in(folder, "certificates", "group.conf").exit()).isZero();
         List<Member> members = new ArrayList<>();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * names. The new members have other class files of the algorithm. They are compiled and run by the JDK in
  * {@code upgrade.jdk}, by default this one.
  */
-@Tag("heavy")
+@Tag("slow")
 class PreviousReleaseTest {
     private static final String PREVIOUS = System.getProperty("previous.jar", "");
     private static final Path OWN_JDK = Path.of(System.getProperty("java.home"));
@@ -58,7 +58,10 @@ class PreviousReleaseTest {
 
     @Test
     void its_members_are_replaced_one_at_a_time_under_load_and_its_clients_go_on() throws Exception {
-        assumeTrue(!PREVIOUS.isEmpty(), "-Dprevious.jar names no earlier release");
+        assumeTrue(!PREVIOUS.isEmpty() || System.getenv("CI") != null, "-Dprevious.jar names no earlier release");
+        assertThat(Path.of(PREVIOUS))
+                .as("-Dprevious.jar; .ci/previous-release builds it")
+                .isRegularFile();
         GroupConfig group = GroupConfig.read(Loopback.write(folder, 3, "protocol = LastVoting\ntls {}"));
         assertThat(Ran.in(folder, "certificates", "group.conf").exit()).isZero();
         String upgraded = recompiled() + File.pathSeparator + CLASS_PATH;

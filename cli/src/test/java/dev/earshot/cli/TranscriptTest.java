@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>{@code -Dtranscripts=claims.md,README.md} replays only the pages of these names.
  */
 class TranscriptTest {
-    /** The pages whose sessions prove much, and are replayed only with {@code -Pheavy}. */
-    private static final Set<String> HEAVY = Set.of("invariants.md", "variants.md", "verdicts.md", "verification.md");
+    /** The pages that every build replays. CI replays all. */
+    private static final Set<String> QUICK = Set.of("README.md");
 
     /** Has a fresh folder for each page, so that none depends on what another page or an earlier build left behind. */
     @TempDir
@@ -34,21 +34,21 @@ class TranscriptTest {
     Path folder;
 
     @TestFactory
-    Stream<DynamicTest> every_shell_session_of_the_documents_prints_what_they_say() {
+    Stream<DynamicTest> the_sessions_of_the_quick_or_named_pages_print_what_they_say() {
         String names = System.getProperty("transcripts", "");
         return pages(names).stream()
-                .filter(page -> !names.isEmpty() || !isHeavy(page))
+                .filter(page -> !names.isEmpty() || !isLeftToCi(page))
                 .flatMap(TranscriptTest::replayed);
     }
 
-    @Tag("heavy")
+    @Tag("medium")
     @TestFactory
-    Stream<DynamicTest> the_expensive_sessions_print_what_the_documents_say() {
-        return pages("").stream().filter(TranscriptTest::isHeavy).flatMap(TranscriptTest::replayed);
+    Stream<DynamicTest> the_sessions_of_all_other_pages_print_what_the_documents_say() {
+        return pages("").stream().filter(TranscriptTest::isLeftToCi).flatMap(TranscriptTest::replayed);
     }
 
-    private static boolean isHeavy(Path page) {
-        return HEAVY.contains(page.getFileName().toString());
+    private static boolean isLeftToCi(Path page) {
+        return !QUICK.contains(page.getFileName().toString());
     }
 
     private static Stream<DynamicTest> replayed(Path page) {

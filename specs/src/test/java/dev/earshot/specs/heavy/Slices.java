@@ -1,0 +1,61 @@
+package dev.earshot.specs.heavy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Divides parts into slices of similar duration, by a file of measured seconds. */
+final class Slices {
+    private static final long UNMEASURED_SECONDS = 20;
+
+    private final Path file;
+    private final Map<String, Long> seconds = new HashMap<>();
+
+    Slices(Path file) throws IOException {
+        this.file = file;
+        for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            String[] cells = line.split("\t", -1);
+            seconds.put(cells[1], Long.parseLong(cells[0]));
+        }
+    }
+
+    /** Longest first, each part joins the shortest slice. Unmeasured parts come last, so a new test moves no measured one. */
+    List<Part> slice(List<Part> parts, int index, int count) {
+        List<Part> sorted = new ArrayList<>(parts);
+        sorted.sort(Comparator.comparing((Part part) -> -seconds.getOrDefault(part.name(), 0L))
+                .thenComparing(Part::name));
+        long[] totals = new long[count];
+        List<Part> slice = new ArrayList<>();
+        for (Part part : sorted) {
+            int shortest = IntStream.range(0, count)
+                    .boxed()
+                    .min(Comparator.comparing(i -> totals[i]))
+                    .orElseThrow();
+            totals[shortest] += seconds.getOrDefault(part.name(), UNMEASURED_SECONDS);
+            if (shortest == index) {
+                slice.add(part);
+            }
+        }
+        return slice;
+    }
+
+    /** Rewrites the file for these parts. One that has not passed retains its old duration. */
+    void save(List<Part> parts, Results results) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (Part part : parts) {
+            results.of(part)
+                    .filter(entry -> entry.result() == Result.PASSED)
+                    .map(entry -> Math.max(1, entry.seconds()))
+                    .or(() -> Optional.ofNullable(seconds.get(part.name())))
+                    .ifPresent(time -> lines.add(time + "\t" + part.name()));
+        }
+        Files.write(file, lines);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.earshot.specs.heavy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Runs parts in a child JVM, which is reused until the module changes or a part fails. */
+final class Worker implements AutoCloseable {
+    /** The command that starts {@link WorkerMain} for a module. */
+    interface Jvm {
+        ProcessBuilder of(String module) throws IOException;
+    }
+
+    private final Jvm jvm;
+    private Process process;
+    private String module;
+
+    Worker(Jvm jvm) {
+        this.jvm = jvm;
+    }
+
+    Result run(Part part, Path log, Duration limit) throws IOException {
+        if (process == null || !process.isAlive() || !part.module().equals(module)) {
+            close();
+            module = part.module();
+            process = jvm.of(module).redirectErrorStream(true).start();
+        }
+        BufferedWriter ids = process.outputWriter(UTF_8);
+        ids.write(part.id() + "\n");
+        ids.flush();
+        ProcessHandle handle = process.toHandle();
+        CompletableFuture<Void> watchdog = CompletableFuture.runAsync(
+                () -> kill(handle), CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS));
+        try (PrintStream out = new PrintStream(log.toFile(), UTF_8)) {
+            Result result = awaitResult(out);
+            if (result == Result.FAILED) {
+                close();
+            }
+            return result;
+        } finally {
+            watchdog.cancel(false);
+        }
+    }
+
+    private Result awaitResult(PrintStream log) throws IOException {
+        BufferedReader output = process.inputReader(UTF_8);
+        for (String line = output.readLine(); line != null; line = output.readLine()) {
+            if (line.startsWith(WorkerMain.FINISHED)) {
+                return Result.valueOf(line.substring(WorkerMain.FINISHED.length()));
+            }
+            log.println(line);
+        }
+        log.println("the JVM ended before the test did: it crashed, exited or reached --limit");
+        return Result.FAILED;
+    }
+
+    private static void kill(ProcessHandle handle) {
+        handle.descendants().forEach(ProcessHandle::destroyForcibly);
+        handle.destroyForcibly();
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (process != null) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            // an orderly exit deletes the solver's temporary files
+            process.getOutputStream().close();
+            process.onExit()
+                    .completeOnTimeout(process, 30, TimeUnit.SECONDS)
+                    .join()
+                    .destroyForcibly();
+            process = null;
+        }
+    }
+}
