@@ -58,7 +58,11 @@ public final class Reader {
 
     /** Reads the algorithm and its claims. */
     public Reading read(Protocol<?> protocol) {
-        return DeepStack.call(() -> reading(protocol, false));
+        return DeepStack.call(() -> reading(protocol, false, () -> {}));
+    }
+
+    Reading read(Protocol<?> protocol, Runnable checkpoint) {
+        return DeepStack.call(() -> reading(protocol, false, checkpoint));
     }
 
     /**
@@ -66,7 +70,7 @@ public final class Reader {
      * each process.
      */
     public Reading readLate(Protocol<?> protocol) {
-        return DeepStack.call(() -> reading(protocol, true));
+        return DeepStack.call(() -> reading(protocol, true, () -> {}));
     }
 
     /** Invariants that the constructors of records suggest for a system that was read of the protocol; not proved. */
@@ -80,7 +84,7 @@ public final class Reader {
         });
     }
 
-    private <P extends RoundProcess<?, ?>> Reading reading(Protocol<P> protocol, boolean isLate) {
+    private <P extends RoundProcess<?, ?>> Reading reading(Protocol<P> protocol, boolean isLate, Runnable checkpoint) {
         Refusals refusals = new Refusals(new SourceLines(roots));
         Optional<TransitionSystem> read = Optional.empty();
         List<String> notes = List.of();
@@ -88,6 +92,7 @@ public final class Reader {
             new ClassFiles().requireAsCompiled(protocol.type());
             ProcessHost<P> host = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
             Machine machine = new Machine(new Model(protocol, host.process(), isLate), refusals, Meanings::of);
+            machine.checkpoint = checkpoint;
             ProtocolReader<P> reader = new ProtocolReader<>(protocol, host, machine);
             read = Optional.of(reader.read());
             notes = Stream.concat(reader.notes().stream(), isLate ? Stream.empty() : silences(protocol, read.get()))

@@ -14,6 +14,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.formula.walk.TermMemo;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.Definition;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -34,6 +35,13 @@ final class FalseParts {
 
     /** The calls of named predicates, and their negations, by what they say; outer ones first. */
     private final Map<Term, Term> names = new LinkedHashMap<>();
+
+    private final TermMemo<Term> normals = new TermMemo<>();
+    private final TermMemo<Term> negations = new TermMemo<>();
+    private final TermMemo<Term> foldings = new TermMemo<>();
+    private final Set<Instance> split = new HashSet<>();
+
+    private record Instance(Term term, List<Value> values) {}
 
     FalseParts(StatedClaim.At reading, CodePlace stated, Structure structure) {
         this.reading = reading;
@@ -79,6 +87,11 @@ final class FalseParts {
      * @param premises what is true, and is a condition for the term
      */
     private void take(Term term, List<Term> premises, Map<Var, Value> values) {
+        if (isCompound(term)
+                && !split.add(
+                        new Instance(term, term.free().stream().map(values::get).toList()))) {
+            return;
+        }
         if (term instanceof Bind bind && bind.is(Binder.FOR_ALL)) {
             witness(bind, premises, values);
         } else if (term instanceof Apply apply && apply.is(Operator.AND)) {
@@ -97,7 +110,11 @@ final class FalseParts {
     }
 
     /** The negation normal form, since javac inverts conditions. */
-    private static Term normal(Term term) {
+    private Term normal(Term term) {
+        return normals.of(term, this::normalise);
+    }
+
+    private Term normalise(Term term) {
         if (term instanceof Bind bind && bind.sort() == Sort.BOOL) {
             return Terms.rebind(bind.binder(), bind.variables(), normal(bind.body()));
         }
@@ -113,12 +130,16 @@ final class FalseParts {
         return apply.is(Operator.NOT) ? negated(apply.argument(0)) : term;
     }
 
-    private static List<Term> normal(List<Term> terms) {
-        return terms.stream().map(FalseParts::normal).toList();
+    private List<Term> normal(List<Term> terms) {
+        return terms.stream().map(this::normal).toList();
     }
 
     /** The negation of the term, in the same form. */
-    private static Term negated(Term term) {
+    private Term negated(Term term) {
+        return negations.of(term, this::negate);
+    }
+
+    private Term negate(Term term) {
         if (term instanceof Bind bind && bind.is(Binder.FOR_ALL)) {
             return Terms.exists(bind.variables(), negated(bind.body()));
         }
@@ -126,8 +147,7 @@ final class FalseParts {
             return Terms.forAll(bind.variables(), negated(bind.body()));
         }
         if (term instanceof Apply apply && (apply.is(Operator.AND) || apply.is(Operator.OR))) {
-            List<Term> others =
-                    apply.arguments().stream().map(FalseParts::negated).toList();
+            List<Term> others = apply.arguments().stream().map(this::negated).toList();
             return apply.is(Operator.AND) ? Terms.or(others) : Terms.and(others);
         }
         return term instanceof Apply apply && apply.is(Operator.NOT) ? normal(apply.argument(0)) : Terms.not(term);
@@ -156,7 +176,7 @@ final class FalseParts {
         List<Term> conditions = new ArrayList<>(premises);
         or.arguments().stream()
                 .filter(each -> each != implied.get(0))
-                .map(FalseParts::negated)
+                .map(this::negated)
                 .forEach(conditions::add);
         take(implied.get(0), conditions, values);
     }
@@ -225,7 +245,7 @@ final class FalseParts {
     /** The term with the calls of named predicates in place of what they say. */
     private Term folded(Term term) {
         Term call = names.get(term);
-        return call != null ? call : foldedInside(term);
+        return call != null ? call : foldings.of(term, this::foldedInside);
     }
 
     private Term foldedInside(Term term) {

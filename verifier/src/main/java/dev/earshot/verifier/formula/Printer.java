@@ -32,6 +32,8 @@ public final class Printer {
     private static final int ATOM = 8;
     /** Shared parts with at least this many nodes get a name. */
     private static final int WORTH_A_NAME = 12;
+    /** A named negation with this many nodes is not spelled out again as a premise. */
+    private static final int TOO_LONG_TO_REPEAT = 400;
 
     private final Map<Var, String> names = new HashMap<>();
     private final Map<Term, String> lets = new HashMap<>();
@@ -110,10 +112,10 @@ public final class Printer {
         int weight = 1;
         if (term instanceof Apply apply) {
             for (Term argument : apply.arguments()) {
-                weight = Math.min(WORTH_A_NAME, weight + weight(argument));
+                weight = Math.min(TOO_LONG_TO_REPEAT, weight + weight(argument));
             }
         } else if (term instanceof Bind bind) {
-            weight = Math.min(WORTH_A_NAME, weight + weight(bind.body()));
+            weight = Math.min(TOO_LONG_TO_REPEAT, weight + weight(bind.body()));
         }
         weights.put(term, weight);
         return weight;
@@ -248,7 +250,7 @@ public final class Printer {
     /** A disjunction that starts with negations and does not end in one reads as an implication. */
     private Text disjunction(List<Term> terms) {
         int premises = 0;
-        while (premises < terms.size() && isNegation(terms.get(premises))) {
+        while (premises < terms.size() && isPremise(terms.get(premises))) {
             premises++;
         }
         if (premises == 0 || premises == terms.size()) {
@@ -270,8 +272,11 @@ public final class Printer {
         return new Text(premise.in(OR) + " => " + conclusion.in(binds ? IFF : OR), binds ? IFF : IMPLIES);
     }
 
-    private static boolean isNegation(Term term) {
-        return term instanceof Apply apply && apply.is(Operator.NOT);
+    private boolean isPremise(Term term) {
+        return term instanceof Apply apply
+                && apply.is(Operator.NOT)
+                && (weight(term) < TOO_LONG_TO_REPEAT
+                        || !(lets.containsKey(term) || lets.containsKey(apply.argument(0))));
     }
 
     private Text sum(List<Term> summands) {

@@ -92,7 +92,7 @@ public final class Rewriting {
     public static Term substitute(Term term, Map<Var, Term> replacements) {
         replacements.forEach((variable, replacement) ->
                 Terms.require(variable.sort(), replacement, "the replacement of " + variable.name()));
-        return new Substitution(replacements).of(term);
+        return new Substitution(replacements, new HashMap<>()).of(term);
     }
 
     /** The body of the binder with its variables replaced, in order. */
@@ -188,7 +188,11 @@ public final class Rewriting {
         private final Map<Var, Term> replacements;
         private final Map<Term, Term> done = new HashMap<>();
 
-        Substitution(Map<Var, Term> replacements) {
+        /** Those made below binders, so that parts which several binders share are substituted once. */
+        private final Map<Map<Var, Term>, Substitution> inner;
+
+        Substitution(Map<Var, Term> replacements, Map<Map<Var, Term>, Substitution> inner) {
+            this.inner = inner;
             this.replacements = replacements;
         }
 
@@ -235,7 +239,8 @@ public final class Rewriting {
                     same = false;
                 }
             }
-            Term body = (same ? this : new Substitution(relevant)).of(bind.body());
+            Term body =
+                    (same ? this : inner.computeIfAbsent(relevant, it -> new Substitution(it, inner))).of(bind.body());
             return Terms.rebind(bind.binder(), variables, body);
         }
     }

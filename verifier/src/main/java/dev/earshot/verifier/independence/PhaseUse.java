@@ -8,6 +8,8 @@ import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.walk.Choices;
+import dev.earshot.verifier.formula.walk.TermMemo;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.Layout;
@@ -61,6 +63,11 @@ final class PhaseUse {
     private final Set<Function> clocks = new HashSet<>();
     /** The fields among them, as at the start of a round. */
     private final Set<Function> clockFields = new HashSet<>();
+
+    /** Like {@link #checked}, valid until another clock is found. */
+    private final TermMemo<Kind> kinds = new TermMemo<>();
+
+    private final Set<Term> checked = new HashSet<>();
 
     private boolean usesPhase;
     private Phases.Numbering coordinators;
@@ -126,7 +133,7 @@ final class PhaseUse {
             for (MailboxOperator operator : round.operators()) {
                 boolean isNumber = operator.function().result() == Sort.INT;
                 if (isNumber && isOfPhases(operator.key())) {
-                    clocks.add(operator.function());
+                    addClock(operator.function());
                 }
             }
             for (Layout.Update update : round.updates()) {
@@ -136,6 +143,13 @@ final class PhaseUse {
             }
         }
         return clocks.size() > before;
+    }
+
+    private void addClock(Function function) {
+        if (clocks.add(function)) {
+            kinds.clear();
+            checked.clear();
+        }
     }
 
     private void addField(Function field) {
@@ -148,17 +162,13 @@ final class PhaseUse {
         }
         clockFields.add(field);
         for (Tense moment : Tense.values()) {
-            clocks.add(moment.of(field));
+            addClock(moment.of(field));
         }
     }
 
     /** Whether some number that the term may be is that of a phase. */
     private boolean isOfPhases(Term term) {
-        if (term instanceof Apply apply && apply.is(Operator.ITE)) {
-            return isOfPhases(apply.argument(1)) || isOfPhases(apply.argument(2));
-        }
-        Kind kind = kind(term);
-        return kind == Kind.CLOCK || kind == Kind.PHASE || kind == Kind.NEXT_PHASE;
+        return Choices.outcomes(term).stream().anyMatch(outcome -> !isPlain(kind(outcome)));
     }
 
     private void check() {
@@ -235,6 +245,10 @@ final class PhaseUse {
 
     /** What an integer is; checks what is inside. */
     private Kind kind(Term term) {
+        return kinds.of(term, this::classify);
+    }
+
+    private Kind classify(Term term) {
         if (term instanceof Literal literal) {
             return literal.value() == 0 ? Kind.ZERO : literal.value() == 1 ? Kind.ONE : Kind.PLAIN;
         }
@@ -312,6 +326,9 @@ final class PhaseUse {
 
     /** Checks a term that is no number. */
     private void truth(Term term) {
+        if (!checked.add(term)) {
+            return;
+        }
         if (term instanceof Bind bind) {
             truth(bind.body());
         } else if (term instanceof Apply apply) {

@@ -2,6 +2,7 @@ package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
 import java.util.Optional;
@@ -56,16 +57,17 @@ public record Phases(Kind kind, List<Integer> fields, Numbering coordinators) {
      * What is read.
      *
      * @param claims the names of the claims, assumptions and terminations that count
+     * @param checkpoint runs often while the code is read; what it throws ends the analysis
      */
-    public static Phases of(Protocol<? extends RoundProcess<?, ?>> protocol, Set<String> claims) {
+    public static Phases of(Protocol<? extends RoundProcess<?, ?>> protocol, Set<String> claims, Runnable checkpoint) {
         if (protocol.isAltered()) {
             // an altered phase number is not a clock value
             return NOT_SEEN;
         }
-        Optional<TransitionSystem> read = Readings.of(protocol);
+        Optional<TransitionSystem> read = Readings.of(protocol, checkpoint);
         Reach output = CodeFacts.ofOutput(protocol);
         Numbering ofOutput = output.uses().contains(Known.Use.COORDINATOR) ? Numbering.CONSTANT : Numbering.UNUSED;
-        return read.map(system -> new PhaseUse(system, claims, ofOutput).phases())
+        return read.map(system -> DeepStack.call(new PhaseUse(system, claims, ofOutput)::phases))
                 .filter(phases -> isApartFromOutput(protocol, output, phases))
                 .orElse(NOT_SEEN);
     }

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.bytecode.BoundedReading;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
@@ -25,9 +25,10 @@ public final class Readings {
     }
 
     /** The system as the code says it; empty if the code is refused. */
-    static Optional<TransitionSystem> of(Protocol<?> protocol) {
+    static Optional<TransitionSystem> of(Protocol<?> protocol, Runnable checkpoint) {
         return Optional.ofNullable(READ.get(protocol)).map(SoftReference::get).orElseGet(() -> {
-            Optional<TransitionSystem> read = Reader.create().read(protocol).read();
+            Optional<TransitionSystem> read =
+                    BoundedReading.of(protocol, checkpoint).read();
             offer(protocol, read);
             return read;
         });

@@ -17,6 +17,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.quorums.Focus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Turns a leaf into clauses that are unsatisfiable together only if the leaf is valid: hypotheses and negated goal
@@ -31,12 +32,17 @@ public final class Clauses {
 
     /** Z3 makes instances up to generation 10 at once, so this weight allows one level of witnesses. */
     private static final int PUT_OFF = 9;
+    /** Z3 walks some formulas as trees, without counting that as effort. A clause with more nodes is cut up. */
+    private static final int LARGEST_TREE = 1 << 20;
+
+    private static final int LARGEST_PIECE = 100;
 
     private final List<Clause> clauses = new ArrayList<>();
     private final Tier tier;
     private final Sets sets;
     private final Focus focus = new Focus(Sets.CARD);
     private boolean isGoal;
+    private final UnaryOperator<Term> inPieces = Rewriting.rewriter(this::piece);
     private int skolems;
     private int proxies;
 
@@ -172,6 +178,23 @@ public final class Clauses {
                 && !term.free().isEmpty();
     }
 
+    /** A new predicate that is defined to be equivalent to a large formula; any other term stays. */
+    private Term piece(Term term) {
+        if (!(term instanceof Apply apply) || term.sort() != Sort.BOOL || apply.size() <= LARGEST_PIECE) {
+            return term;
+        }
+        List<Var> free = List.copyOf(term.free());
+        Function name =
+                Function.of("piece" + ++proxies, free.stream().map(Var::sort).toList(), Sort.BOOL, Role.NAME);
+        Term named = Terms.apply(name, List.copyOf(free));
+        clauses.add(new Clause(
+                "definition of " + name.name(),
+                free,
+                Terms.eq(named, term),
+                free.isEmpty() ? List.of() : List.of(List.of(named))));
+        return named;
+    }
+
     private void clause(String origin, Term matrix) {
         Term plain = sets.withoutCounts(matrix);
         List<Var> variables = List.copyOf(plain.free());
@@ -182,7 +205,8 @@ public final class Clauses {
             patterns.addAll(Triggers.ofProxy(variables, plain));
         }
         boolean isPutOff = tier == Tier.SHALLOW && Rewriting.contains(plain, Clauses::isWitness);
-        clauses.add(new Clause(origin, variables, plain, patterns, isPutOff ? PUT_OFF : 1));
+        Term stated = plain instanceof Apply apply && apply.size() > LARGEST_TREE ? inPieces.apply(plain) : plain;
+        clauses.add(new Clause(origin, variables, stated, patterns, isPutOff ? PUT_OFF : 1));
         for (Term fact : Sets.ofSums(matrix, plain.free())) {
             clauses.add(new Clause("sum of counts", variables, sets.withoutCounts(fact), patterns));
         }

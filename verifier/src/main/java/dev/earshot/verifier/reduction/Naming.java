@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.formula.walk.TermMemo;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,6 +30,9 @@ import java.util.Set;
  * only in those subterms or in variable names get the same name.
  */
 final class Naming {
+    /** Where the normal form would have more copies of quantifiers, they are named as those in counts are. */
+    private static final int MOST_COPIES = 1024;
+
     private final Map<Term, Function> names = new HashMap<>();
     private final Map<Sort, List<Var>> canonical = new HashMap<>();
     private final Map<Term, Term> outside = new HashMap<>();
@@ -50,6 +54,9 @@ final class Naming {
     private Term outside(Term term) {
         if (!quantifiers.quantified(term)) {
             return term;
+        }
+        if (term instanceof Apply && quantifiers.copies(term) > MOST_COPIES) {
+            return inside(term);
         }
         Term known = outside.get(term);
         if (known == null) {
@@ -105,9 +112,14 @@ final class Naming {
 
     /** Replaces the largest parts of a formula that depend on none of its own variables. */
     private final class Holes {
+        private final Map<Set<Var>, TermMemo<Term>> done = new HashMap<>();
         private final Map<Term, Var> filled = new LinkedHashMap<>();
 
         Term of(Term term, Set<Var> bound) {
+            return done.computeIfAbsent(bound, any -> new TermMemo<>()).of(term, any -> withHoles(term, bound));
+        }
+
+        private Term withHoles(Term term, Set<Var> bound) {
             if (term instanceof Literal) {
                 return term;
             }

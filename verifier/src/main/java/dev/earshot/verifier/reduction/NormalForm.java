@@ -8,6 +8,7 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.walk.TermMemo;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,10 @@ import java.util.Map;
  */
 final class NormalForm {
     private final Map<Term, Boolean> quantified = new HashMap<>();
+    private final TermMemo<Term> positives = new TermMemo<>();
+    private final TermMemo<Term> negatives = new TermMemo<>();
+    private final TermMemo<Term> pushed = new TermMemo<>();
+    private final TermMemo<Double> copies = new TermMemo<>();
 
     /** The normal form of a formula. */
     static Term of(Term formula) {
@@ -46,7 +51,34 @@ final class NormalForm {
         return known;
     }
 
+    /** About how many quantifiers the normal form has as a tree, which is how clauses take it apart. */
+    double copies(Term term) {
+        return quantified(term) ? copies.of(term, this::countCopies) : 0;
+    }
+
+    private double countCopies(Term term) {
+        if (term instanceof Bind bind) {
+            return bind.is(Binder.COUNT) ? 0 : 1 + copies(bind.body());
+        }
+        Apply apply = (Apply) term;
+        double sum = apply.arguments().stream().mapToDouble(this::copies).sum();
+        if (apply.is(Operator.ITE)) {
+            return sum + copies(apply.argument(0));
+        }
+        if (apply.argument(0).sort() == Sort.BOOL) {
+            return apply.is(Operator.EQ) ? 2 * sum : sum;
+        }
+        // the cases of one argument are repeated in each case of the others
+        long choosing =
+                apply.arguments().stream().filter(part -> copies(part) > 0).count();
+        return Math.scalb(sum, (int) choosing - 1);
+    }
+
     private Term of(Term term, boolean positive) {
+        return (positive ? positives : negatives).of(term, any -> normalise(term, positive));
+    }
+
+    private Term normalise(Term term, boolean positive) {
         if (!quantified(term)) {
             return positive ? pushed(term) : pushed(Terms.not(term));
         }
@@ -81,7 +113,11 @@ final class NormalForm {
     }
 
     /** Pushes negations of a part without quantifiers down to its conjunctions and disjunctions, no further. */
-    private static Term pushed(Term term) {
+    private Term pushed(Term term) {
+        return pushed.of(term, this::push);
+    }
+
+    private Term push(Term term) {
         if (term instanceof Apply not && not.is(Operator.NOT) && not.argument(0) instanceof Apply inner) {
             if (inner.is(Operator.AND) || inner.is(Operator.OR)) {
                 List<Term> parts = new ArrayList<>();

@@ -15,13 +15,16 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.formula.walk.TermMemo;
 import dev.earshot.verifier.reduction.distinct.Lemmas;
 import dev.earshot.verifier.reduction.distinct.ValueCounts;
 import dev.earshot.verifier.reduction.quorums.Picks;
 import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Takes a plain sequent apart into leaves.
@@ -41,12 +44,16 @@ public final class Splitting {
     /** The rank of an existential over values. */
     private static final int OVER_VALUES = 4;
 
+    /** A goal without quantifiers that would fall into more parts is left to the solver, which shares them. */
+    private static final int MOST_PARTS = 1024;
+
     private static final String DISTINCT = "meaning of distinct";
 
     private final String name;
     private final ValueCounts valueCounts;
     private final Senders senders;
     private final boolean hasCases;
+    private final TermMemo<Double> parts = new TermMemo<>();
     private int constants;
 
     private Splitting(String name, ValueCounts valueCounts, Senders senders, boolean hasCases) {
@@ -107,19 +114,21 @@ public final class Splitting {
     static Sequent conjuncts(Sequent sequent) {
         List<Labelled> hypotheses = new ArrayList<>();
         for (Labelled hypothesis : sequent.hypotheses()) {
-            conjuncts(hypothesis.label(), hypothesis.formula(), hypotheses);
+            conjuncts(hypothesis.label(), hypothesis.formula(), hypotheses, new HashSet<>());
         }
         return new Sequent(sequent.name(), hypotheses, sequent.goal());
     }
 
-    private static void conjuncts(String label, Term formula, List<Labelled> into) {
+    private static void conjuncts(String label, Term formula, List<Labelled> into, Set<Term> split) {
         if (formula instanceof Apply apply && apply.is(Operator.AND)) {
-            apply.arguments().forEach(part -> conjuncts(label, part, into));
+            apply.arguments().forEach(part -> conjuncts(label, part, into, split));
         } else if (formula instanceof Bind bind
                 && bind.is(Binder.FOR_ALL)
                 && bind.body() instanceof Apply apply
                 && apply.is(Operator.AND)) {
-            apply.arguments().forEach(part -> conjuncts(label, Terms.forAll(bind.variables(), part), into));
+            if (split.add(formula)) {
+                apply.arguments().forEach(part -> conjuncts(label, Terms.forAll(bind.variables(), part), into, split));
+            }
         } else if (formula != Literal.TRUE) {
             into.add(new Labelled(label, formula));
         }
@@ -156,6 +165,9 @@ public final class Splitting {
         if (formula == Literal.TRUE) {
             return List.of();
         }
+        if (parts(formula) > MOST_PARTS && !NormalForm.isQuantified(formula)) {
+            return List.of(solved(now, new Labelled(goal.label(), formula)));
+        }
         if (formula instanceof Apply apply && apply.is(Operator.AND)) {
             List<Task> tasks = new ArrayList<>();
             ProofContext proved = now;
@@ -175,6 +187,15 @@ public final class Splitting {
         }
         Labelled atom = new Labelled(goal.label(), formula);
         return hasCases || rank(formula) == OVER_VALUES ? cases(now, atom) : List.of(solved(now, atom));
+    }
+
+    /** Into how many goals a normal form without quantifiers falls. */
+    private double parts(Term formula) {
+        if (formula instanceof Apply all && all.is(Operator.AND)) {
+            return parts.of(
+                    all, it -> all.arguments().stream().mapToDouble(this::parts).sum());
+        }
+        return formula instanceof Apply any && any.is(Operator.OR) ? parts(any.argument(any.arity() - 1)) : 1;
     }
 
     private List<Task> disjunction(ProofContext now, String label, List<Term> disjuncts) {

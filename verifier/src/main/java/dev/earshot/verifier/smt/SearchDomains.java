@@ -1,7 +1,6 @@
 package dev.earshot.verifier.smt;
 
 import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
@@ -12,6 +11,7 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.formula.walk.TermMemo;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -116,13 +116,17 @@ final class SearchDomains {
 
     /** Whether what the code computes, and not only counts or what is fixed for a run, makes the number. */
     private static boolean mayBeNegative(Term number) {
-        if (number instanceof Bind || number.sort() != Sort.INT) {
+        return mayBeNegative(number, new TermMemo<>());
+    }
+
+    private static boolean mayBeNegative(Term number, TermMemo<Boolean> known) {
+        if (!(number instanceof Apply apply) || number.sort() != Sort.INT) {
             return false;
         }
-        if (number instanceof Apply apply && apply.symbol() instanceof Function function) {
+        if (apply.symbol() instanceof Function function) {
             return function.role() != Role.PARAMETER;
         }
-        return number instanceof Apply apply && apply.arguments().stream().anyMatch(SearchDomains::mayBeNegative);
+        return known.of(apply, any -> apply.arguments().stream().anyMatch(part -> mayBeNegative(part, known)));
     }
 
     private void reach(long constant) {

@@ -90,7 +90,9 @@ final class Contextual {
     }
 
     private static void add(Set<Term> known, Term fact) {
-        known.add(fact);
+        if (!known.add(fact)) {
+            return;
+        }
         if (fact instanceof Apply apply && apply.is(Operator.AND)) {
             apply.arguments().forEach(part -> add(known, part));
         }

@@ -34,6 +34,8 @@ public final class Machine {
     public Reproducible reproducible;
     /** What is being read at the moment. */
     public Target target;
+    /** Runs before each call that is read, and may throw to end the reading. */
+    public Runnable checkpoint = () -> {};
     /** The loops over the mailbox that are being read, innermost last. */
     final List<Loop> loops = new ArrayList<>();
     /** The iterators that were asked, by the loop that goes through them: no other may. */
@@ -95,6 +97,7 @@ public final class Machine {
         if (caller != null && caller.depth() > DEEPEST) {
             throw new Unreadable("more than " + DEEPEST + " calls inside each other", code.method().name);
         }
+        checkpoint.run();
         outputClaimed |= target.kind == Target.Kind.CLAIM && isOutput(code);
         calls.enter(code, arguments);
         Val result;

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.explore.search;
 
+import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.CoordinatorTable;
 import dev.earshot.verifier.explore.state.CoordinatorTable.Keeping;
@@ -20,12 +21,14 @@ final class Refiner {
     private final Setup<?> setup;
     private final CodeFacts code;
     private final boolean seesPhases;
+    private final Deadline deadline;
 
     /** Null as long as nobody asked: reading the code takes time. */
     private Phases phases;
 
     /** @param seesPhases whether all that depends on phases is among the claims and assumptions of the setup */
-    Refiner(Setup<?> setup, CodeFacts code, boolean seesPhases) {
+    Refiner(Setup<?> setup, CodeFacts code, boolean seesPhases, Deadline deadline) {
+        this.deadline = deadline;
         this.setup = setup;
         this.code = code;
         this.seesPhases = seesPhases;
@@ -34,7 +37,12 @@ final class Refiner {
     /** What phases are used for. */
     Phases phases() {
         if (phases == null) {
-            phases = seesPhases ? Phases.of(setup.protocol(), setup.names()) : Phases.NOT_SEEN;
+            try {
+                phases = seesPhases ? Phases.of(setup.protocol(), setup.names(), deadline::check) : Phases.NOT_SEEN;
+            } catch (Deadline.Passed e) {
+                // to know nothing is sound, and the search stops at the same deadline
+                phases = Phases.NOT_SEEN;
+            }
         }
         return phases;
     }

@@ -86,9 +86,9 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         boolean forgets = setup.options().reductions() != ExplorationOptions.Reductions.NONE;
         this.setup = setup;
         this.code = forgets ? code : code.withoutTheRest();
-        this.refiner = new Refiner(setup, this.code, seesPhases && forgets);
-        this.classes = forgets && setup.origin().isEmpty();
         this.deadline = new Deadline(setup.options());
+        this.refiner = new Refiner(setup, this.code, seesPhases && forgets, deadline);
+        this.classes = forgets && setup.origin().isEmpty();
     }
 
     public Done<P> run() {
@@ -220,6 +220,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
             SearchSpace<P> plan = numbered(kept);
             try {
                 plan = clocked(plan).withValuesApart();
+                deadline.check();
                 return walk.apply(plan);
             } catch (BeyondLimits | Deadline.Passed e) {
                 return stopped.apply(e.getMessage());

@@ -6,6 +6,7 @@ import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.walk.Choices;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.TransitionSystem;
@@ -48,12 +49,10 @@ final class Carried {
     }
 
     private boolean isInput(Term term) {
-        if (term instanceof Apply choice && choice.is(Operator.ITE)) {
-            return isInput(choice.argument(1)) || isInput(choice.argument(2));
-        }
-        return term instanceof Apply apply
-                && apply.symbol() instanceof Function function
-                && functions.contains(function);
+        return Choices.outcomes(term).stream()
+                .anyMatch(outcome -> outcome instanceof Apply apply
+                        && apply.symbol() instanceof Function function
+                        && functions.contains(function));
     }
 
     private boolean computes(Term term) {

@@ -12,6 +12,8 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.walk.Choices;
+import dev.earshot.verifier.formula.walk.TermMemo;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
@@ -32,6 +34,9 @@ import java.util.stream.Stream;
  * coordinators.
  */
 final class Landmarks {
+    /** A Java expression repeats shared parts, so one with more nodes is not suggested. */
+    private static final int LARGEST_EXPRESSION = 200;
+
     /** Stands for the count in a threshold. */
     private static final Term COUNT = Terms.apply(Function.of("|…|", List.of(), Sort.INT, Role.NAME));
 
@@ -91,13 +96,22 @@ final class Landmarks {
     }
 
     private static Term with(Term side, Term count) {
-        return !side.equals(COUNT) && side instanceof Apply apply
-                ? Terms.rebuild(
-                        apply.symbol(),
-                        apply.arguments().stream()
-                                .map(part -> with(part, count))
-                                .toList())
-                : side.equals(COUNT) ? count : side;
+        return with(side, count, new TermMemo<>());
+    }
+
+    private static Term with(Term side, Term count, TermMemo<Term> done) {
+        if (side.equals(COUNT)) {
+            return count;
+        }
+        return side instanceof Apply apply
+                ? done.of(
+                        side,
+                        any -> Terms.rebuild(
+                                apply.symbol(),
+                                apply.arguments().stream()
+                                        .map(part -> with(part, count, done))
+                                        .toList()))
+                : side;
     }
 
     private void bound(Term term) {
@@ -105,11 +119,8 @@ final class Landmarks {
     }
 
     private void assigned(Term value) {
-        if (value instanceof Apply choice && choice.is(Operator.ITE)) {
-            assigned(choice.argument(1));
-            assigned(choice.argument(2));
-        } else if (value.sort() == Sort.INT) {
-            bound(value);
+        if (value.sort() == Sort.INT) {
+            Choices.outcomes(value).forEach(this::bound);
         }
     }
 
@@ -171,6 +182,9 @@ final class Landmarks {
         if (!(term instanceof Apply apply
                 && (apply.is(Operator.ADD) || apply.is(Operator.MUL) || apply.is(Operator.DIV)))) {
             return Optional.ofNullable(names.get(term));
+        }
+        if (apply.size() > LARGEST_EXPRESSION) {
+            return Optional.empty();
         }
         StringJoiner text = new StringJoiner(apply.is(Operator.ADD) ? " + " : apply.is(Operator.MUL) ? " * " : " / ");
         for (Term argument : apply.arguments()) {
