@@ -137,7 +137,7 @@ class ExploreJunitTest {
         Ran ran = earshot("explore", "tutorial.MajorityVote", "--n", "2", "--classpath", classes, "--format", "junit");
 
         assertThat(outcomes(parsed(ran.out()))).contains("something is claimed: error nothing_claimed");
-        assertThat(ran.exit()).isEqualTo(2);
+        assertThat(ran.exit()).isEqualTo(3);
     }
 
     @Test

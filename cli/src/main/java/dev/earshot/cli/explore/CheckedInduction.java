@@ -2,9 +2,14 @@ package dev.earshot.cli.explore;
 
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.Status;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
+import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.explore.answer.Induction;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.report.Page;
 import dev.earshot.verifier.report.TestSuite;
 import java.util.ArrayList;
@@ -14,15 +19,18 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The result of checking one protocol's invariants from every small state. */
-record CheckedInduction(Protocol<?> protocol, Induction induction) implements ExploredProtocol {
+record CheckedInduction(Protocol<?> protocol, ExplorationOptions options, Induction induction)
+        implements ExploredProtocol {
     private Induction.Summary summary() {
         return induction.summary();
     }
 
     /** A broken step shows no run: the state that it starts in may be unreachable. */
     @Override
-    public Exit exit() {
-        return induction instanceof Induction.Kept ? Exit.HOLDS : Exit.UNDECIDED;
+    public void record(Account account) {
+        Status status = induction instanceof Induction.Kept ? Status.HOLDS : Status.UNDECIDED;
+        account.entries(Status.NOT_CHECKED).forEach(entry -> account.record(entry.name(), status));
+        account.besides(status);
     }
 
     @Override
@@ -40,8 +48,7 @@ record CheckedInduction(Protocol<?> protocol, Induction induction) implements Ex
     private List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (induction instanceof Induction.Kept) {
-            lines.add("kept: every initial state satisfies the invariants, every round keeps them, and the other claims"
-                    + " follow");
+            kept(lines);
         } else if (induction instanceof Induction.Exhausted exhausted) {
             lines.add("undecided: " + exhausted.why());
         } else {
@@ -57,9 +64,28 @@ record CheckedInduction(Protocol<?> protocol, Induction induction) implements Ex
         return lines;
     }
 
+    private void kept(List<String> lines) {
+        List<Account.Entry> held = account().entries(Status.HOLDS);
+        lines.add(
+                held.isEmpty()
+                        ? "no code throws; no claim was checked"
+                        : "kept: every initial state satisfies the invariants, every round keeps them, and "
+                                + (options.claims().isEmpty() ? "the" : "the selected")
+                                + " properties and step claims follow");
+        for (Account.Entry entry : held) {
+            if (!entry.kind().isSafety()) {
+                lines.add("true of the runs: " + entry.name());
+            } else if (!Wording.rounds(protocol.spec(), entry.name()).isEmpty()) {
+                lines.add("checked: " + limited(entry.name()));
+            }
+        }
+    }
+
     private void broken(Induction.Broken broken, List<String> lines) {
         lines.add("NOT INDUCTIVE  \"" + broken.claim() + "\" in round " + (broken.round() + 1)
-                + "; the state may be unreachable");
+                + (account().has(broken.claim()) || broken.claim().equals(Violation.DEFINEDNESS)
+                        ? "; the state may be unreachable"
+                        : "; explore without --inductive shows the whole run"));
         broken.coordinator().ifPresent(coordinator -> lines.add("coordinator: " + coordinator));
         for (int p = 0; p < broken.state().size(); p++) {
             int process = p;
@@ -90,7 +116,7 @@ record CheckedInduction(Protocol<?> protocol, Induction induction) implements Ex
     @Override
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
-        figures.put("kept", induction instanceof Induction.Kept ? 1L : 0L);
+        figures.put("kept", exit() == Exit.HOLDS ? 1L : 0L);
         figures.put("not_inductive", induction instanceof Induction.Broken ? 1L : 0L);
         figures.put("undecided", induction instanceof Induction.Exhausted ? 1L : 0L);
         figures.put("states", summary().states());
@@ -125,7 +151,10 @@ record CheckedInduction(Protocol<?> protocol, Induction induction) implements Ex
                         summary().strength() + ": " + lines().get(0),
                         text);
         return ExplorationTests.suite(
-                protocol, summary().time(), Map.of("strength", summary().strength()), List.of(test));
+                protocol,
+                summary().time(),
+                Map.of("strength", summary().strength()),
+                List.of(nothingClaimed().map(ExplorationTests::nothingClaimed).orElse(test)));
     }
 
     @Override

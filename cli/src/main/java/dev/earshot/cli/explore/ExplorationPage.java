@@ -9,7 +9,10 @@ final class ExplorationPage {
 
     static String of(List<ExploredProtocol> found) {
         Page page = Page.titled("Exploration");
-        found.forEach(each -> each.show(page));
+        found.forEach(each -> {
+            each.show(page);
+            each.nothingClaimed().ifPresent(page::paragraph);
+        });
         return page.paragraph(
                         "Every state on this page was reached, and every run executed, by the protocol's own code.")
                 .html();

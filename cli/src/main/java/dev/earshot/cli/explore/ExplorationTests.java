@@ -31,6 +31,11 @@ final class ExplorationTests {
         return new Case(name, Duration.ZERO, Optional.of(new Problem(Kind.ERROR, type, message, text)), "");
     }
 
+    /** The test of a protocol without claims. */
+    static Case nothingClaimed(String why) {
+        return undecided("something is claimed", "nothing_claimed", why, why);
+    }
+
     /** The tests of one protocol; all of its time is its own, as claims are checked together. */
     static TestSuite suite(Protocol<?> protocol, Duration time, Map<String, String> asked, List<Case> cases) {
         Map<String, String> properties = new LinkedHashMap<>(asked);

@@ -8,6 +8,7 @@ import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.account.Outcome;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.ValuesNeeded;
@@ -104,14 +105,18 @@ final class Explorations {
         StringBuilder text = new StringBuilder();
         List<Object> data = new ArrayList<>();
         Map<String, Long> figures = new LinkedHashMap<>();
-        Exit exit = found.size() < protocols.size() ? Exit.UNDECIDED : Exit.HOLDS;
+        Outcome outcome = found.size() < protocols.size() ? Outcome.UNDECIDED : Outcome.HOLDS;
         for (ExploredProtocol one : found) {
-            text.append(one.text()).append('\n');
-            data.add(one.data());
+            text.append(one.text());
+            one.nothingClaimed().ifPresent(line -> text.append(line).append('\n'));
+            text.append('\n');
+            Map<String, Object> facts = one.data();
+            facts.put("nothingClaimed", one.nothingClaimed().orElse(null));
+            data.add(facts);
             one.figures()
                     .forEach((key, value) ->
                             figures.merge(key, value, key.equals(ExploredRuns.CHOSEN_BOUND) ? Math::min : Long::sum));
-            exit = ExploredProtocol.worse(exit, one.exit());
+            outcome = outcome.and(one.account().outcome());
         }
         for (Protocol<?> protocol :
                 isOver() ? protocols.subList(found.size(), protocols.size()) : List.<Protocol<?>>of()) {
@@ -120,7 +125,7 @@ final class Explorations {
         }
         Map<String, Object> summary = new LinkedHashMap<>(figures);
         summary.put("protocols", found.size());
-        return new Answer(exit, text.toString(), Map.of("protocols", data), summary);
+        return new Answer(Exit.ofCode(outcome.exitCode()), text.toString(), Map.of("protocols", data), summary);
     }
 
     /** The same as tests, for a build server. */
@@ -151,7 +156,7 @@ final class Explorations {
                                     protocol.name() + ": round " + at.rounds() + ", " + at.frontier() + " ahead"));
             if (question.inductive()) {
                 Induction induction = Explorer.induct(protocol, options);
-                return new CheckedInduction(protocol, induction);
+                return new CheckedInduction(protocol, options, induction);
             }
             if (question.isForEver()) {
                 return fair(protocol, options);

@@ -19,6 +19,7 @@ import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -236,7 +237,12 @@ public final class ExploreCommand implements Command {
     private void requireKnown(Protocol<?> protocol) {
         List<String> assumed =
                 protocol.spec().assumptions().stream().map(Assumption::name).toList();
-        Stated.requireClaims(claims, "--claim", protocol);
+        Stated.requireClaims(
+                claims.stream()
+                        .filter(name -> !name.equals(Violation.DEFINEDNESS))
+                        .toList(),
+                "--claim",
+                protocol);
         Stated.require(without, "--without", "assumption", assumed, protocol);
     }
 

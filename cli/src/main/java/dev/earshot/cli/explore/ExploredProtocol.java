@@ -3,17 +3,56 @@ package dev.earshot.cli.explore;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.Outcome;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.report.Page;
 import dev.earshot.verifier.report.TestSuite;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** The result for one protocol. */
 sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRuns {
+    Protocol<?> protocol();
+
+    ExplorationOptions options();
+
+    /** Records what was found of each claim. */
+    void record(Account account);
+
+    /** What became of the claims of the author. */
+    default Account account() {
+        Account account = Account.of(protocol().spec());
+        account.select(options().claims());
+        if (options().claims().contains(Violation.DEFINEDNESS)) {
+            account.allowNoClaims();
+        }
+        record(account);
+        return account;
+    }
+
     /** How a command ends that asked only this. */
-    Exit exit();
+    default Exit exit() {
+        return Exit.of(account());
+    }
+
+    /** The line that says that there was no claim to check, if so. */
+    default Optional<String> nothingClaimed() {
+        return account().outcome() == Outcome.NOTHING_CLAIMED
+                ? Optional.of(Wording.nothingClaimed(protocol()))
+                : Optional.empty();
+    }
+
+    /** The name of a claim, with the rounds that it is limited to. */
+    default String limited(String claim) {
+        String rounds = Wording.rounds(protocol().spec(), claim);
+        return rounds.isEmpty() ? claim : claim + ", only " + rounds;
+    }
 
     /** For a person; ends in a newline. */
     String text();
@@ -29,11 +68,6 @@ sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRu
 
     /** Adds it to a page. */
     void show(Page page);
-
-    /** How a command ends that asked both. */
-    static Exit worse(Exit one, Exit other) {
-        return one == Exit.REFUTED || other == Exit.REFUTED ? Exit.REFUTED : one == Exit.HOLDS ? other : one;
-    }
 
     /** What was done to which protocol, and how long it took. */
     static String headline(String strength, Protocol<?> protocol, Duration time) {

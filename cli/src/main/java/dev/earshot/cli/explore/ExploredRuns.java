@@ -4,8 +4,11 @@ import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.RunFiles;
-import dev.earshot.cli.report.Exit;
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.Status;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.ValuesNeeded;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
@@ -56,21 +59,36 @@ record ExploredRuns(
     }
 
     @Override
-    public Exit exit() {
-        if (exploration instanceof Exploration.Refuted) {
-            return Exit.REFUTED;
+    public void record(Account account) {
+        for (ClaimResult result : summary().claims()) {
+            Status status = switch (result.outcome()) {
+                case HOLDS, REACHED -> Status.HOLDS;
+                case REFUTED -> Status.REFUTED;
+                case NOT_REFUTED, NOT_REACHED, UNDECIDED -> Status.UNDECIDED;
+            };
+            if (account.has(result.claim())) {
+                account.record(result.claim(), status);
+            } else {
+                account.besides(status);
+            }
+            protocol.spec().terminations().stream()
+                    .filter(phases -> hasLink(phases, result.claim()))
+                    .forEach(phases -> account.record(phases.name(), status));
         }
-        boolean claims =
-                protocol.spec().claims().size() + protocol.spec().terminations().size() > 0;
-        boolean open = needs.stream().anyMatch(need -> need.answer() == AssumptionNeed.Answer.UNDECIDED);
-        return exploration instanceof Exploration.Holds && claims && !open ? Exit.HOLDS : Exit.UNDECIDED;
+        if (needs.stream().anyMatch(need -> need.answer() == AssumptionNeed.Answer.UNDECIDED)) {
+            account.besides(Status.UNDECIDED);
+        }
+    }
+
+    private static <P> boolean hasLink(GoodPhases<P> phases, String name) {
+        return phases.links().stream().map(phases::nameOf).anyMatch(name::equals);
     }
 
     @Override
     public String text() {
         StringBuilder text = new StringBuilder(headline()).append('\n');
         for (ClaimResult result : summary().claims()) {
-            text.append("  %-12s%s%s\n".formatted(word(result), result.claim(), after(result)));
+            text.append("  %-12s%s%s\n".formatted(word(result), limited(result.claim()), after(result)));
         }
         Counts tally = summary().tally();
         text.append("  ").append(counts(tally)).append('\n');
@@ -90,6 +108,10 @@ record ExploredRuns(
     private List<String> notes() {
         List<String> notes = new ArrayList<>(summary().notes());
         valuesNeeded.note(options.values()).ifPresent(notes::add);
+        protocol.spec()
+                .enforced()
+                .ifPresent(it -> notes.add(
+                        "only verify checks that the enforced \"" + it.name() + "\" implies the assumptions"));
         return notes;
     }
 
@@ -162,9 +184,7 @@ record ExploredRuns(
             lines.add("what is not reached may be impossible, and then the other claims may be true of nothing;"
                     + " try another --n, --values or --rounds");
         }
-        if (exit() == Exit.UNDECIDED && protocol.spec().claims().isEmpty()) {
-            lines.add(protocol.name() + " claims nothing; give its class a nested Specification");
-        }
+
         return lines;
     }
 
@@ -183,8 +203,14 @@ record ExploredRuns(
                                                                 .size(),
                                                         "round"))
                                         .collect(Collectors.joining(", "));
-            case NOT_NEEDED -> name + " is not needed among " + options.n() + ": without it all claims hold";
-            case UNDECIDED -> name + ": without it no claim was refuted, in a search that did not cover all runs";
+            case NOT_NEEDED ->
+                name + " is not needed among " + options.n() + ": without it all claims hold"
+                        + (protocol.spec().terminations().isEmpty() ? "" : ", if good rounds still satisfy it");
+            case UNDECIDED ->
+                name + ": without it no claim was refuted, "
+                        + (need.without() instanceof Exploration.Unreached
+                                ? "but not all were reached"
+                                : "in a search that did not cover all runs");
         };
     }
 
@@ -228,7 +254,7 @@ record ExploredRuns(
         data.put("nodes", tally.nodes());
         data.put("byRound", tally.byRound());
         data.put("localStates", tally.localStates());
-        data.put("claims", summary().claims().stream().map(ExploredRuns::claim).toList());
+        data.put("claims", summary().claims().stream().map(this::claim).toList());
         data.put("notes", notes());
         data.put("undecided", undecided());
         data.put("needs", needs.stream().map(this::need).toList());
@@ -236,10 +262,11 @@ record ExploredRuns(
         return data;
     }
 
-    private static Map<String, Object> claim(ClaimResult result) {
+    private Map<String, Object> claim(ClaimResult result) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("name", result.claim());
         data.put("at", result.where() == null ? null : ProtocolException.place(result.where()));
+        data.put("limitedTo", Wording.rounds(protocol.spec(), result.claim()));
         data.put("outcome", word(result));
         data.put("rounds", result.rounds().isPresent() ? result.rounds().getAsInt() : null);
         return data;
@@ -274,7 +301,7 @@ record ExploredRuns(
                 List.of("Claim", "Outcome", "First after"),
                 summary().claims().stream()
                         .map(result -> List.of(
-                                result.claim(),
+                                limited(result.claim()),
                                 word(result),
                                 result.rounds().isPresent()
                                         ? Words.count(result.rounds().getAsInt(), "round")

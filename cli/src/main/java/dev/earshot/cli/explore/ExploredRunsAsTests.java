@@ -2,6 +2,7 @@ package dev.earshot.cli.explore;
 
 import dev.earshot.cli.console.Words;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.report.TestSuite;
@@ -27,10 +28,7 @@ record ExploredRunsAsTests(
         Function<AssumptionNeed, String> needed) {
     TestSuite suite() {
         List<Case> cases = new ArrayList<>();
-        if (found.summary().claims().stream().noneMatch(result -> result.where() != null)) {
-            String why = found.protocol().name() + " claims nothing; give its class a nested Specification";
-            cases.add(ExplorationTests.undecided("something is claimed", "nothing_claimed", why, why));
-        }
+        found.nothingClaimed().map(ExplorationTests::nothingClaimed).ifPresent(cases::add);
         found.summary().claims().forEach(result -> cases.add(test(result)));
         found.needs().forEach(need -> cases.add(test(need)));
         Map<String, String> asked = new LinkedHashMap<>();
@@ -43,7 +41,8 @@ record ExploredRunsAsTests(
     private Case test(ClaimResult result) {
         String type = result.outcome().name().toLowerCase(Locale.ROOT);
         String at = result.where() == null ? "" : " (" + ProtocolException.place(result.where()) + ")";
-        String strength = found.summary().strength();
+        String rounds = Wording.rounds(found.protocol().spec(), result.claim());
+        String strength = found.summary().strength() + (rounds.isEmpty() ? "" : ", only " + rounds);
         return switch (result.outcome()) {
             case HOLDS, REACHED ->
                 ExplorationTests.passed(result.claim(), strength + "   " + type + after(result) + at + "\n");

@@ -3,8 +3,10 @@ package dev.earshot.cli.explore;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.AnswerFormat;
-import dev.earshot.cli.report.Exit;
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.Status;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.explore.answer.FairCycle;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.report.Page;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Whether runs of one protocol can go on for ever without reaching the goals of its terminations.
@@ -26,12 +29,14 @@ import java.util.Optional;
 record FairRuns(
         Protocol<?> protocol, ExplorationOptions options, List<String> always, List<String> again, List<Cycle> cycles)
         implements ExploredProtocol {
+    private static final String ONLY_TERMINATIONS = "not checked, since only terminations are";
+
     /** What was found of one termination, and the command that replays a run that goes round. */
     record Cycle(String termination, FairCycle found, Optional<String> replay) {
-        private Exit exit() {
+        private Status status() {
             return found instanceof FairCycle.Found
-                    ? Exit.REFUTED
-                    : found instanceof FairCycle.None ? Exit.HOLDS : Exit.UNDECIDED;
+                    ? Status.REFUTED
+                    : found instanceof FairCycle.None ? Status.HOLDS : Status.UNDECIDED;
         }
 
         private String word() {
@@ -57,8 +62,31 @@ record FairRuns(
     }
 
     @Override
-    public Exit exit() {
-        return cycles.stream().map(Cycle::exit).reduce(ExploredProtocol::worse).orElse(Exit.UNDECIDED);
+    public void record(Account account) {
+        cycles.forEach(cycle -> account.record(cycle.termination(), cycle.status()));
+        if (options.claims().isEmpty()) {
+            account.entries().stream()
+                    .filter(entry -> entry.kind() != Account.Kind.TERMINATION)
+                    .forEach(entry -> account.record(entry.name(), Status.OUT_OF_SCOPE));
+        }
+        if (options.claims().contains(Violation.DEFINEDNESS)) {
+            account.besides(Status.NOT_CHECKED);
+        }
+    }
+
+    /** The claims that are not deselected, and that this search does not look at. */
+    private List<String> unchecked() {
+        return Stream.concat(
+                        account().entries(Status.NOT_CHECKED, Status.OUT_OF_SCOPE).stream()
+                                .map(Account.Entry::name),
+                        Stream.of(Violation.DEFINEDNESS).filter(options.claims()::contains))
+                .toList();
+    }
+
+    private Optional<String> uncheckedLine() {
+        return unchecked().isEmpty()
+                ? Optional.empty()
+                : Optional.of(ONLY_TERMINATIONS + ": \"" + String.join("\", \"", unchecked()) + '"');
     }
 
     private String headline() {
@@ -88,19 +116,20 @@ record FairRuns(
         if (cycles.isEmpty()) {
             text.append("  undecided: no termination is claimed\n");
         }
+        uncheckedLine().ifPresent(line -> text.append("  ").append(line).append('\n'));
         return text.toString();
     }
 
-    private long count(Exit exit) {
-        return cycles.stream().filter(cycle -> cycle.exit() == exit).count();
+    private long count(Status status) {
+        return cycles.stream().filter(cycle -> cycle.status() == status).count();
     }
 
     @Override
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
-        figures.put("ends", count(Exit.HOLDS));
-        figures.put("for_ever", count(Exit.REFUTED));
-        figures.put("undecided", count(Exit.UNDECIDED));
+        figures.put("ends", count(Status.HOLDS));
+        figures.put("for_ever", count(Status.REFUTED));
+        figures.put("undecided", count(Status.UNDECIDED));
         return figures;
     }
 
@@ -112,6 +141,7 @@ record FairRuns(
         data.put("exit", exit().code());
         data.put("always", always);
         data.put("again", again);
+        data.put("unchecked", unchecked());
         data.put("terminations", cycles.stream().map(FairRuns::data).toList());
         return data;
     }
@@ -136,9 +166,13 @@ record FairRuns(
         List<TestSuite.Case> cases = new ArrayList<>();
         cycles.forEach(cycle -> cases.add(test(cycle)));
         if (cycles.isEmpty()) {
-            String why = protocol.name() + " claims no termination";
+            String why = nothingClaimed().orElse(protocol.name() + " claims no termination");
             cases.add(ExplorationTests.undecided("a termination is claimed", "nothing_claimed", why, why));
         }
+        unchecked().stream()
+                .filter(options.claims()::contains)
+                .forEach(claim -> cases.add(
+                        ExplorationTests.undecided(claim, "undecided", ONLY_TERMINATIONS, ONLY_TERMINATIONS)));
         return ExplorationTests.suite(protocol, Duration.ZERO, Map.of("strength", headline()), cases);
     }
 
@@ -148,7 +182,7 @@ record FairRuns(
                         ? found.trace().table()
                         : "")
                 + cycle.replay().map(command -> "replay:  " + command + "\n").orElse("");
-        return switch (cycle.exit()) {
+        return switch (cycle.status()) {
             case HOLDS -> ExplorationTests.passed(cycle.termination(), text);
             case REFUTED -> ExplorationTests.failed(cycle.termination(), "for_ever", cycle.more(), text);
             default -> ExplorationTests.undecided(cycle.termination(), "undecided", cycle.more(), text);
@@ -158,6 +192,7 @@ record FairRuns(
     @Override
     public void show(Page page) {
         page.heading(headline());
+        uncheckedLine().ifPresent(page::paragraph);
         List<String> rounds =
                 protocol.rounds().stream().map(Class::getSimpleName).toList();
         for (Cycle cycle : cycles) {

@@ -19,8 +19,6 @@ import dev.earshot.verifier.explore.question.Fairness;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.search.GoodPhaseSearch;
 import dev.earshot.verifier.explore.search.Searches;
-import dev.earshot.verifier.explore.state.Refinement;
-import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.independence.CodeFacts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Explores every run of an algorithm's real code among few processes: the front door of this package. */
@@ -64,14 +61,22 @@ public final class Explorer {
     }
 
     /**
-     * Checks the invariants without exploring. They must hold initially. In every state over small domains that
+     * Checks the invariants by induction. They must hold initially. In every state over small domains that
      * satisfies them, the properties must hold and each round must preserve the invariants. Numbers are tried up to 2.
+     * If that succeeds, runs are explored as well, for terminations, reachability claims and dead ends.
      *
      * @throws IllegalArgumentException as {@link #explore}, and if no small domain is known for a state field
      * @throws dev.earshot.specs.ProtocolException as {@link #explore}
      */
     public static Induction induct(Protocol<?> protocol, ExplorationOptions options) {
-        return new Searches<>(withEveryLie(Setup.of(protocol, options))).induction();
+        long started = System.nanoTime();
+        Searches.Inducted found = new Searches<>(withEveryLie(Setup.of(protocol, options))).induction();
+        if (!(found.result() instanceof Induction.Kept kept)) {
+            return found.result();
+        }
+        Duration used = Duration.ofNanos(System.nanoTime() - started);
+        return InductionOnRuns.completed(
+                kept.summary(), explore(protocol, InductionOnRuns.options(options, found.bound(), used)));
     }
 
     /**
@@ -225,7 +230,7 @@ public final class Explorer {
                             .widestField(done.plan().setup().protocol().fields()));
         }
         if (summary.claims().stream().anyMatch(result -> result.outcome() == ClaimResult.Outcome.NOT_REFUTED)) {
-            return new Exploration.NotRefuted(summary, limits(done));
+            return new Exploration.NotRefuted(summary, Gaps.all(done));
         }
         List<String> unreached = summary.claims().stream()
                 .filter(result -> result.outcome() == ClaimResult.Outcome.NOT_REACHED)
@@ -234,50 +239,17 @@ public final class Explorer {
         return unreached.isEmpty() ? new Exploration.Holds(summary) : new Exploration.Unreached(summary, unreached);
     }
 
-    /** Why the search, though it ended, may not cover all requested runs. */
-    private static List<String> limits(Searches.Done<?> done) {
-        List<String> limits = new ArrayList<>();
-        if (done.search().bounded() && done.plan().setup().options().rounds().isEmpty()) {
-            String why = done.plan().kept().why().get(Refinement.What.ROUND_NUMBER);
-            int rounds = done.plan().rounds().bound();
-            limits.add("no counterexample within " + rounds
-                    + " rounds, which says nothing of later ones: states keep the" + " number of the round (" + why
-                    + "), so there is no end of them; ask for a bound with --rounds");
-        }
-        if (done.plan().setup().altersLeaves()) {
-            limits.add(
-                    "no counterexample, but maps and trees in messages were altered only in their leaves, which says nothing of messages of another shape");
-        }
-        if (done.plan().setup().altersNumbers()) {
-            limits.add(
-                    "no counterexample, but messages hold numbers or other objects, and only a few lies about them were tried, which says nothing of others");
-        }
-        int stuck = done.search().findings().stuckDepth();
-        if (stuck != Findings.NEVER) {
-            limits.add(
-                    "no counterexample, but "
-                            + done.plan().setup().assumptions().stream()
-                                    .map(it -> '"' + it.name() + '"')
-                                    .collect(Collectors.joining(" and "))
-                            + (done.plan().setup().assumptions().size() == 1 ? " allows" : " together allow")
-                            + " no heard-of sets in a state that is met after "
-                            + stuck
-                            + (stuck == 1 ? " round" : " rounds")
-                            + ", so runs end there, and nothing is said of later rounds; assume what a network can go on to keep");
-        }
-        done.plan().doubt().ifPresent(why -> limits.add("no counterexample, but " + SearchSpace.DOUBTED + why));
-        return limits;
-    }
-
     private static <P extends RoundProcess<?, ?>> ClaimResult result(Searches.Done<P> done, Claim<P> claim, int depth) {
         boolean reachable = claim.kind() == Claim.Kind.REACHABLE;
+        ClaimResult.Outcome unbroken =
+                Gaps.isBeyondBound(done, claim) ? ClaimResult.Outcome.NOT_REFUTED : ClaimResult.Outcome.HOLDS;
         return result(
                 done,
                 claim.name(),
                 claim.where(),
                 depth,
                 reachable ? ClaimResult.Outcome.REACHED : ClaimResult.Outcome.REFUTED,
-                reachable ? ClaimResult.Outcome.NOT_REACHED : ClaimResult.Outcome.HOLDS);
+                reachable ? ClaimResult.Outcome.NOT_REACHED : unbroken);
     }
 
     private static ClaimResult definedness(Searches.Done<?> done) {
@@ -309,15 +281,16 @@ public final class Explorer {
             return ClaimResult.Outcome.UNDECIDED;
         }
         boolean limited = done.findings().undefinedDepth() != Findings.NEVER
-                || !limits(done).isEmpty();
+                || !Gaps.common(done).isEmpty();
         return outcome == ClaimResult.Outcome.HOLDS && limited ? ClaimResult.Outcome.NOT_REFUTED : outcome;
     }
 
     private static <P extends RoundProcess<?, ?>> ClaimResult result(
             Searches.Done<P> done, GoodPhaseSearch.Found<P> found) {
+        ClaimResult.Outcome unbroken = found.met() ? ClaimResult.Outcome.HOLDS : ClaimResult.Outcome.NOT_REACHED;
         ClaimResult.Outcome outcome = !found.holds()
                 ? ClaimResult.Outcome.REFUTED
-                : limited(done, found.met() ? ClaimResult.Outcome.HOLDS : ClaimResult.Outcome.NOT_REACHED);
+                : limited(done, found.threw() ? ClaimResult.Outcome.NOT_REFUTED : unbroken);
         return new ClaimResult(
                 found.name(), found.phases().links().get(found.link()).where(), outcome, OptionalInt.empty());
     }

@@ -74,6 +74,9 @@ public final class Notes {
                     .ifPresent(start ->
                             notes.add("\"" + phases.name() + "\" is checked starting from \"" + start.name() + "\""));
         }
+        if (!options.dropped().isEmpty() && !done.plan().setup().terminations().isEmpty()) {
+            notes.add("the good rounds of a termination still satisfy all assumptions");
+        }
         if (done.plan().setup().protocol().isAltered()) {
             notes.add("a message may be altered into any other that can be made of the values tried"
                     + (done.plan().setup().altersLeaves() ? "; a map or a tree keeps its shape" : "")

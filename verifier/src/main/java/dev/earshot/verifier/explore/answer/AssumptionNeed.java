@@ -14,7 +14,7 @@ public record AssumptionNeed(String assumption, StackTraceElement where, Explora
         NEEDED,
         /** Without it every claim holds as far as was explored. */
         NOT_NEEDED,
-        /** The exploration without it did not end. */
+        /** The exploration without it did not end, or left a claim open. */
         UNDECIDED
     }
 
@@ -22,8 +22,6 @@ public record AssumptionNeed(String assumption, StackTraceElement where, Explora
     public Answer answer() {
         return without instanceof Exploration.Refuted
                 ? Answer.NEEDED
-                : without instanceof Exploration.Exhausted || without instanceof Exploration.NotRefuted
-                        ? Answer.UNDECIDED
-                        : Answer.NOT_NEEDED;
+                : without instanceof Exploration.Holds ? Answer.NOT_NEEDED : Answer.UNDECIDED;
     }
 }

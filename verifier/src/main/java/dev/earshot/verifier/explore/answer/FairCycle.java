@@ -9,7 +9,7 @@ public sealed interface FairCycle {
     List<String> notes();
 
     /**
-     * There is no such run: every run reaches the goal.
+     * There is no such run: there are fair runs, and each reaches the goal.
      *
      * @param states the states that runs can be in before
      * @param transitions the ways between them
@@ -43,7 +43,7 @@ public sealed interface FairCycle {
     /**
      * Not known.
      *
-     * @param why what ran out, or what makes the states infinitely many
+     * @param why what ran out, what makes the states infinitely many, or that no run is fair
      */
     record Undecided(String why, List<String> notes) implements FairCycle {
         /** Copies the list. */

@@ -37,12 +37,16 @@ public sealed interface Induction {
         }
     }
 
-    /** Every initial state satisfies the invariants, every round keeps them, and properties and steps follow. */
+    /**
+     * Every initial state satisfies the invariants, every round keeps them, and properties and steps follow.
+     * Terminations and reachability claims are true of the runs.
+     */
     record Kept(Summary summary) implements Induction {}
 
     /**
      * A claim does not follow: it is false initially, of a state of which all invariants are true, or at the end of a
      * round that starts in such a state. That state need not be reachable. The round is one of the real code.
+     * For a termination it is the last round of a run that refutes it.
      *
      * @param claim the claim that is false, or {@code definedness}
      * @param fields the names of the state fields
@@ -74,9 +78,9 @@ public sealed interface Induction {
     }
 
     /**
-     * The check stopped before its end and had found nothing.
+     * The check stopped before its end or left a claim open, and found nothing false.
      *
-     * @param why what ran out
+     * @param why what ran out, or what is open
      */
     record Exhausted(Summary summary, String why) implements Induction {}
 }

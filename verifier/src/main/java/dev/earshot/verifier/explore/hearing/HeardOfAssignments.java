@@ -155,12 +155,20 @@ public final class HeardOfAssignments<P extends RoundProcess<?, ?>> {
     /** Whether no renaming of processes or values, and no later round, changes what the condition allows. */
     private boolean isSettled(Assumption<P> condition) {
         return settled.computeIfAbsent(
-                condition,
-                it -> dependsOnAliveOnly(it)
-                        && form(it).dependsOn() != HeardOfForm.DependsOn.POSITIONS
-                        && form(it).number()
-                                .map(number -> CodeFacts.isConstant(protocol, number))
-                                .orElse(true));
+                condition, it -> form(it).dependsOn() != HeardOfForm.DependsOn.POSITIONS && ignoresFields(it));
+    }
+
+    /** Whether states that differ only in the fields of processes allow the same assignments. */
+    public boolean ignoresFields() {
+        return conditions.stream().allMatch(this::ignoresFields);
+    }
+
+    private boolean ignoresFields(Assumption<P> condition) {
+        return dependsOnAliveOnly(condition)
+                && form(condition)
+                        .number()
+                        .map(number -> CodeFacts.isConstant(protocol, number))
+                        .orElse(true);
     }
 
     /** The number that the condition reads from the processes; empty if it reads none, null if they differ in it. */

@@ -10,6 +10,7 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +44,9 @@ public record Setup<P extends RoundProcess<?, ?>>(
         List<GoodPhases<P>> terminations = protocol.spec().terminations();
         refuseUnknown(
                 "claim",
-                options.claims(),
+                options.claims().stream()
+                        .filter(name -> !name.equals(Violation.DEFINEDNESS))
+                        .collect(Collectors.toSet()),
                 Stream.concat(
                         all.stream().map(Claim::name), terminations.stream().map(GoodPhases::name)));
         List<Assumption<P>> assumed = assumptions(protocol, options);

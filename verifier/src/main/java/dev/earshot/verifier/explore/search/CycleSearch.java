@@ -16,7 +16,6 @@ import dev.earshot.verifier.explore.hearing.HeardOfAssignments;
 import dev.earshot.verifier.explore.hearing.Schedules;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Fairness;
-import dev.earshot.verifier.explore.state.Product;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.VectorTable;
 import dev.earshot.verifier.explore.step.LocalStep;
@@ -103,9 +102,10 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
                 return found(i, component);
             }
         }
-        return unfinished == null
-                ? new FairCycle.None(states.size(), graph.edges(), notes())
-                : new FairCycle.Undecided(unfinished, notes());
+        return Optional.ofNullable(unfinished)
+                .or(() -> new FairRunSearch<>(plan, step, expander, representative, hearings).whyNone())
+                .<FairCycle>map(why -> new FairCycle.Undecided(why, notes()))
+                .orElseGet(() -> new FairCycle.None(states.size(), graph.edges(), notes()));
     }
 
     private Optional<String> stopped(int done) {
@@ -146,6 +146,7 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
         private int[] found = new int[16];
         private int size;
         private int mark;
+        private boolean moves;
 
         Successors(int from) {
             this.from = from;
@@ -153,6 +154,7 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
 
         @Override
         public void next(int[] successor, int changed) {
+            moves = true;
             int to = number(successor, from);
             if (to < 0) {
                 return;
@@ -174,6 +176,7 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
 
         @Override
         public void undefined() {
+            moves = true;
             unfinished =
                     "in some run the code of a round throws before the goal is reached, and such a run reaches nothing;"
                             + " explore it without conditions to see where";
@@ -186,13 +189,12 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
         Successors successors = new Successors(index);
         for (int h = 0; h < hearings.size(); h++) {
             successors.mark = h == 0 ? 0 : 1 << h - 1;
-            List<Product> products = hearings.get(h).of(state);
-            if (h == 0 && products.isEmpty()) {
+            expander.expand(state, hearings.get(h).of(state), successors);
+            if (!successors.moves) {
                 unfinished =
                         "in some state before the goal no heard-of sets satisfy all that is to hold of every round, so that"
                                 + " runs end there";
             }
-            expander.expand(state, products, successors);
         }
         if (!checks.hasOutput(state)) {
             unfinished =

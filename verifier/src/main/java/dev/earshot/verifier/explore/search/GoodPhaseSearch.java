@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -35,8 +36,9 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
      *
      * @param holds whether it held at the end of its round, always
      * @param met whether its round's conditions can be satisfied at all
+     * @param threw whether code threw in its round or in an earlier good one
      */
-    public record Found<P>(GoodPhases<P> phases, int link, boolean holds, boolean met) {
+    public record Found<P>(GoodPhases<P> phases, int link, boolean holds, boolean met, boolean threw) {
         public String name() {
             return phases.nameOf(phases.links().get(link));
         }
@@ -51,10 +53,17 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
     private final ValueSymmetry<P> values;
     private final ClaimChecks<P> checks;
     private final int width;
+    /** Shared with the other threads. */
+    private final AtomicBoolean threw;
     /** For the other threads. */
     private final List<GoodPhaseSearch<P>> others = new ArrayList<>();
 
     public GoodPhaseSearch(SearchSpace<P> plan) {
+        this(plan, new AtomicBoolean());
+    }
+
+    private GoodPhaseSearch(SearchSpace<P> plan, AtomicBoolean threw) {
+        this.threw = threw;
         this.plan = plan;
         LocalStep<P> step = LocalStep.of(plan);
         this.symmetry = plan.symmetric() ? new Symmetry<>(plan, plan.layout(), step) : null;
@@ -69,7 +78,7 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
     List<Found<P>> run(Search<P> search) {
         int threads = plan.setup().options().threads();
         while (others.size() < threads - 1) {
-            others.add(new GoodPhaseSearch<>(plan));
+            others.add(new GoodPhaseSearch<>(plan, threw));
         }
         try (SearchThreads crew = new SearchThreads(threads)) {
             return run(search, crew);
@@ -86,10 +95,11 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
                 }
             });
             VectorTable states = starts;
+            threw.set(false);
             for (int link = 0; link < phases.links().size(); link++) {
                 VectorTable next = new VectorTable(width);
                 boolean holds = follow(phases, link, states, next, crew);
-                found.add(new Found<>(phases, link, holds, next.size() > 0));
+                found.add(new Found<>(phases, link, holds, next.size() > 0, threw.get()));
                 states = next;
             }
         }
@@ -180,7 +190,8 @@ public final class GoodPhaseSearch<P extends RoundProcess<?, ?>> {
 
         @Override
         public void undefined() {
-            // the rounds of good phases are rounds of runs, where this has been reported
+            // good rounds may lie beyond the bound of the search that reports this
+            threw.set(true);
         }
     }
 

@@ -29,6 +29,16 @@ public final class Graph {
         edges += to.length;
     }
 
+    /** A copy with so many nodes; the new ones have no edges. */
+    Graph padded(int nodes) {
+        Graph padded = new Graph();
+        int[] none = {};
+        for (int i = 0; i < nodes; i++) {
+            padded.add(i < size() ? targets.get(i) : none, i < size() ? labels.get(i) : none);
+        }
+        return padded;
+    }
+
     int size() {
         return targets.size();
     }

@@ -164,7 +164,7 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private boolean isBounded() {
+    boolean isBounded() {
         return plan.rounds().period() == 0 && setup.options().rounds().isPresent();
     }
 
@@ -310,7 +310,9 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
                 return;
             }
         }
-        states++;
+        if (++states > setup.options().budget().states()) {
+            throw new BeyondLimits("more than " + setup.options().budget().states() + " states");
+        }
         if (!checks.hasOutput(state)) {
             found(-1, state, null, false);
         }

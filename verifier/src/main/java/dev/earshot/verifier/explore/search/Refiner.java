@@ -9,6 +9,7 @@ import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.independence.CodeFacts;
 import dev.earshot.verifier.independence.Phases;
 import dev.earshot.verifier.independence.Phases.Numbering;
+import java.util.Optional;
 
 /**
  * Decides what the next search keeps when code asked for something that states did not hold.
@@ -26,6 +27,8 @@ final class Refiner {
     /** Null as long as nobody asked: reading the code takes time. */
     private Phases phases;
 
+    private Optional<Deadline.Passed> cutShort = Optional.empty();
+
     /** @param seesPhases whether all that depends on phases is among the claims and assumptions of the setup */
     Refiner(Setup<?> setup, CodeFacts code, boolean seesPhases, Deadline deadline) {
         this.deadline = deadline;
@@ -40,11 +43,19 @@ final class Refiner {
             try {
                 phases = seesPhases ? Phases.of(setup.protocol(), setup.names(), deadline::check) : Phases.NOT_SEEN;
             } catch (Deadline.Passed e) {
-                // to know nothing is sound, and the search stops at the same deadline
+                // to know nothing is sound, and the next search reports the deadline
+                cutShort = Optional.of(e);
                 phases = Phases.NOT_SEEN;
             }
         }
         return phases;
+    }
+
+    /** Throws {@link Deadline.Passed} if the deadline ended the analysis of phases. */
+    void requireInTime() {
+        if (cutShort.isPresent()) {
+            throw cutShort.get();
+        }
     }
 
     /** What is kept at first. A process that reads the round is seen in the code; a claim is seen when it runs. */

@@ -98,6 +98,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
             Search<P> search = null;
             try {
                 plan = classified(clocked(plan));
+                refiner.requireInTime();
                 search = new Search<>(plan);
                 Optional<String> stopped = search.run();
                 if (plan.order() == SenderOrder.ANY) {
@@ -157,13 +158,19 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         return SearchSpace.of(setup, kept, code, bound(kept), new LocalStates(known), bits, deadline);
     }
 
+    /** What an induction found, and its bound on rounds unless it covers all. */
+    public record Inducted(Induction result, OptionalInt bound) {}
+
     /** Looks at every state over small domains. */
-    public Induction induction() {
+    public Inducted induction() {
         Kept kept = refiner.first(Kept.nothing(setup.speaksOfInitialState()));
         while (true) {
             SearchSpace<P> plan = numbered(kept);
             try {
-                return new InductionSearch<>(plan.plain(), canHaveClocks(plan) ? clockFields() : null).run();
+                InductionSearch<P> search =
+                        new InductionSearch<>(plan.plain(), canHaveClocks(plan) ? clockFields() : null);
+                return new Inducted(
+                        search.run(), search.isBounded() ? setup.options().rounds() : OptionalInt.empty());
             } catch (PhaseClocks.NotAClock e) {
                 failedClocks++;
             } catch (Refinement need) {
@@ -220,7 +227,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
             SearchSpace<P> plan = numbered(kept);
             try {
                 plan = clocked(plan).withValuesApart();
-                deadline.check();
+                refiner.requireInTime();
                 return walk.apply(plan);
             } catch (BeyondLimits | Deadline.Passed e) {
                 return stopped.apply(e.getMessage());
