@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +86,7 @@ final class Reads {
      */
     private long age(Poll asked) {
         long monotonic = host.ports.now() - asked.askedAt;
-        long wall = TimeUnit.MILLISECONDS.toNanos(Math.abs(host.ports.millis() - asked.askedAtMillis) + 1);
+        long wall = (Math.abs(host.ports.millis() - asked.askedAtMillis) + 1) * 1_000_000;
         return Math.max(monotonic, wall);
     }
 
