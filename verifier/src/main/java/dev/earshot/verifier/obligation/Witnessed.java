@@ -13,7 +13,9 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.StatedClaim.Guidance.Witness;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BinaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +49,26 @@ public final class Witnessed {
      *
      * @param join what replaces an existential, given itself and the formula that one of the witnesses is right
      */
-    private record Placing(List<Witness> witnesses, BinaryOperator<Term> join) {
+    private record Placing(List<Witness> witnesses, BinaryOperator<Term> join, Map<Position, Term> done) {
+        private record Position(
+                Term formula, boolean isPositive, @Nullable Var each) {}
+
+        Placing(List<Witness> witnesses, BinaryOperator<Term> join) {
+            this(witnesses, join, new HashMap<>());
+        }
+
         /** @param each the process of the nearest universal around the formula */
         Term in(Term formula, boolean isPositive, @Nullable Var each) {
+            Position position = new Position(formula, isPositive, each);
+            Term placed = done.get(position);
+            if (placed == null) {
+                placed = place(formula, isPositive, each);
+                done.put(position, placed);
+            }
+            return placed;
+        }
+
+        private Term place(Term formula, boolean isPositive, @Nullable Var each) {
             if (formula instanceof Apply apply && apply.is(Operator.NOT)) {
                 return Terms.not(in(apply.argument(0), !isPositive, each));
             }

@@ -11,6 +11,7 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.walk.TermMemo;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.InitialState;
 import dev.earshot.verifier.transition.Layout;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Lets {@code init} overflow for inputs that {@code given} excludes. This is trusted, unlike the rest of the package.
@@ -86,7 +86,7 @@ final class GivenInputs {
                 break;
             }
             if (at.defined().stream().noneMatch(Definedness::isInRange)) {
-                conjuncts(at.formula())
+                conjuncts(at.formula(), new TermMemo<>()).stream()
                         .filter(conjunct -> !fields(conjunct).isEmpty() && isExact.test(conjunct))
                         .forEach(reliable::add);
             }
@@ -111,12 +111,19 @@ final class GivenInputs {
                 .toList();
     }
 
-    private static Stream<Term> conjuncts(Term formula) {
-        if (formula instanceof Bind all && all.is(Binder.FOR_ALL)) {
-            return conjuncts(all.body()).map(part -> Terms.forAll(all.variables(), part));
-        }
-        return formula instanceof Apply all && all.is(Operator.AND)
-                ? all.arguments().stream().flatMap(GivenInputs::conjuncts)
-                : Stream.of(formula);
+    private static List<Term> conjuncts(Term formula, TermMemo<List<Term>> known) {
+        return known.of(formula, any -> {
+            if (formula instanceof Bind all && all.is(Binder.FOR_ALL)) {
+                return conjuncts(all.body(), known).stream()
+                        .map(part -> Terms.forAll(all.variables(), part))
+                        .toList();
+            }
+            return formula instanceof Apply all && all.is(Operator.AND)
+                    ? all.arguments().stream()
+                            .flatMap(part -> conjuncts(part, known).stream())
+                            .distinct()
+                            .toList()
+                    : List.of(formula);
+        });
     }
 }

@@ -227,7 +227,7 @@ record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone>
 
     /** The term at an earlier moment, which is another one for each owner and each choice of the others. */
     private static Term earlier(Term term, String mark, List<Term> others, Var owner) {
-        return replaced(term, new HashMap<>(), (function, arguments) -> {
+        return replaced(term, new HashMap<>(), new HashMap<>(), (function, arguments) -> {
             if (TIMELESS.contains(function.role()) && function != Vocabulary.PHASE) {
                 return Terms.apply(function, arguments);
             }
@@ -245,19 +245,21 @@ record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone>
      * As {@link Rewriting#replace}, but the rule may bring in variables: all bound ones are renewed, so none is
      * captured.
      */
-    private static Term replaced(Term term, Map<Term, Term> known, BiFunction<Function, List<Term>, Term> rule) {
+    private static Term replaced(
+            Term term, Map<Term, Term> known, Map<Var, Var> renewed, BiFunction<Function, List<Term>, Term> rule) {
         if (known.containsKey(term)) {
             return known.get(term);
         }
         Term result = term;
         if (term instanceof Bind bind) {
             List<Var> fresh = bind.variables().stream()
-                    .map(each -> Var.fresh(each.name(), each.sort()))
+                    .map(each -> renewed.computeIfAbsent(each, any -> Var.fresh(each.name(), each.sort())))
                     .toList();
-            result = Terms.rebind(bind.binder(), fresh, replaced(Rewriting.instantiate(bind, fresh), known, rule));
+            result = Terms.rebind(
+                    bind.binder(), fresh, replaced(Rewriting.instantiate(bind, fresh), known, renewed, rule));
         } else if (term instanceof Apply apply) {
             List<Term> arguments = apply.arguments().stream()
-                    .map(each -> replaced(each, known, rule))
+                    .map(each -> replaced(each, known, renewed, rule))
                     .toList();
             result = apply.symbol() instanceof Function function
                     ? rule.apply(function, arguments)
