@@ -46,11 +46,16 @@ class ExploreAccountTest {
     }
 
     @Test
-    void a_claim_that_is_named_and_not_checked_is_undecided() {
-        Ran ran = explore(ExploredFixtures.Limited.class, "--again majority --claim ends --claim sets");
+    void a_termination_that_ends_does_not_hide_a_false_claim() {
+        for (String format : List.of("text", "json", "junit", "html")) {
+            Ran ran = explore(ExploredFixtures.EndsWrongly.class, "--again majority --format " + format);
 
-        assertThat(ran.out()).contains("  not checked, since only terminations are: \"sets\"\n");
-        assertThat(ran.exit()).isEqualTo(2);
+            assertThat(ran.out()).as(format).contains("stays zero");
+            assertThat(ran.exit()).isEqualTo(1);
+        }
+        assertThat(explore(ExploredFixtures.EndsWrongly.class, "--again majority --claim ends")
+                        .exit())
+                .isZero();
     }
 
     @Test

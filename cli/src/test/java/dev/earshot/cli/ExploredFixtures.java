@@ -69,6 +69,17 @@ public final class ExploredFixtures {
         }
     }
 
+    /** Terminates, and has a false invariant. */
+    public static class EndsWrongly extends Limited {
+        public static final class Claims implements Specification<EndsWrongly> {
+            @Override
+            public void specify(Spec<EndsWrongly> spec) {
+                spec.invariant("stays zero", g -> g.forAll(p -> p.x == 0));
+                spec.termination("ends").then("set", g -> g.forAll(p -> p.x == 1));
+            }
+        }
+    }
+
     /** Runs 13 calls, of 6^12 that are inlined where it is read. */
     public static class Branching extends DecidingProcess<Integer, Integer> {
         int x;

@@ -159,21 +159,26 @@ final class Explorations {
                 return new CheckedInduction(protocol, options, induction);
             }
             if (question.isForEver()) {
-                return fair(protocol, options);
+                return fair(protocol, options, needed);
             }
-            Exploration exploration = Explorer.explore(protocol, options);
-            List<ExploredRuns.Kept> kept = kept(protocol, options, exploration);
-            List<AssumptionNeed> needs = question.needed() ? Explorer.need(protocol, all(options)) : List.of();
-            Optional<StatePicture> picture =
-                    question.drawn() ? Optional.of(StatePicture.of(protocol, all(options))) : Optional.empty();
-            return new ExploredRuns(protocol, options, needed, exploration, kept, needs, picture);
+            return runs(protocol, options, needed);
         } catch (IllegalArgumentException e) {
             throw new InputException(e.getMessage(), e);
         }
     }
 
+    private ExploredRuns runs(Protocol<?> protocol, ExplorationOptions options, ValuesNeeded needed) {
+        Exploration exploration = Explorer.explore(protocol, options);
+        List<ExploredRuns.Kept> kept = kept(protocol, options, exploration);
+        List<AssumptionNeed> needs = question.needed() ? Explorer.need(protocol, all(options)) : List.of();
+        Optional<StatePicture> picture =
+                question.drawn() ? Optional.of(StatePicture.of(protocol, all(options))) : Optional.empty();
+        return new ExploredRuns(protocol, options, needed, exploration, kept, needs, picture);
+    }
+
     /** Runs that go on for ever, for each termination that is claimed. */
-    private <P extends RoundProcess<?, ?>> FairRuns fair(Protocol<P> protocol, ExplorationOptions options) {
+    private <P extends RoundProcess<?, ?>> FairRuns fair(
+            Protocol<P> protocol, ExplorationOptions options, ValuesNeeded needed) {
         Fairness<P> fairness = Fairness.named(question.always(), question.again());
         List<FairRuns.Cycle> cycles = new ArrayList<>();
         for (GoodPhases<P> phases : protocol.spec().terminations()) {
@@ -186,7 +191,15 @@ final class Explorations {
                 cycles.add(new FairRuns.Cycle(phases.name(), cycle, replay));
             }
         }
-        return new FairRuns(protocol, options, question.always(), question.again(), cycles);
+        boolean allEnd =
+                !cycles.isEmpty() && cycles.stream().allMatch(cycle -> cycle.found() instanceof FairCycle.None);
+        return new FairRuns(
+                protocol,
+                options,
+                question.always(),
+                question.again(),
+                cycles,
+                allEnd ? Optional.of(runs(protocol, begun(options), needed)) : Optional.empty());
     }
 
     /** The counterexamples, each among as few processes as break the claim, in files. */

@@ -126,7 +126,7 @@ public final class ExploreCommand implements Command {
             names = "--again",
             paramLabel = "PREDICATE",
             description =
-                    "Instead of claims, look for a run that never reaches the goal of a termination although the heard-of sets"
+                    "Before the claims, look for a run that never reaches the goal of a termination although the heard-of sets"
                             + " of some round satisfy this again and again; may be given more than once.")
     List<String> again = List.of();
 

@@ -3,6 +3,7 @@ package dev.earshot.cli.explore;
 import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.AnswerFormat;
+import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.account.Account;
 import dev.earshot.specs.account.Status;
 import dev.earshot.specs.lockstep.Protocol;
@@ -25,11 +26,17 @@ import java.util.stream.Stream;
  *
  * @param always what every round of these runs satisfies
  * @param again the predicates that hold infinitely often
+ * @param claims the exploration of all selected claims, which follows if every termination ends
  */
 record FairRuns(
-        Protocol<?> protocol, ExplorationOptions options, List<String> always, List<String> again, List<Cycle> cycles)
+        Protocol<?> protocol,
+        ExplorationOptions options,
+        List<String> always,
+        List<String> again,
+        List<Cycle> cycles,
+        Optional<ExploredRuns> claims)
         implements ExploredProtocol {
-    private static final String ONLY_TERMINATIONS = "not checked, since only terminations are";
+    private static final String NOT_CHECKED = "not checked, since the terminations must end first";
 
     /** What was found of one termination, and the command that replays a run that goes round. */
     record Cycle(String termination, FairCycle found, Optional<String> replay) {
@@ -64,29 +71,27 @@ record FairRuns(
     @Override
     public void record(Account account) {
         cycles.forEach(cycle -> account.record(cycle.termination(), cycle.status()));
-        if (options.claims().isEmpty()) {
-            account.entries().stream()
-                    .filter(entry -> entry.kind() != Account.Kind.TERMINATION)
-                    .forEach(entry -> account.record(entry.name(), Status.OUT_OF_SCOPE));
-        }
-        if (options.claims().contains(Violation.DEFINEDNESS)) {
-            account.besides(Status.NOT_CHECKED);
-        }
+        claims.ifPresentOrElse(runs -> runs.record(account), () -> account.besides(Status.NOT_CHECKED));
+    }
+
+    private Optional<ExploredRuns> failedClaims() {
+        return claims.filter(runs -> runs.exit() != Exit.HOLDS);
     }
 
     /** The claims that are not deselected, and that this search does not look at. */
     private List<String> unchecked() {
-        return Stream.concat(
-                        account().entries(Status.NOT_CHECKED, Status.OUT_OF_SCOPE).stream()
-                                .map(Account.Entry::name),
-                        Stream.of(Violation.DEFINEDNESS).filter(options.claims()::contains))
-                .toList();
+        return claims.isPresent()
+                ? List.of()
+                : Stream.concat(
+                                account().entries(Status.NOT_CHECKED).stream().map(Account.Entry::name),
+                                Stream.of(Violation.DEFINEDNESS).filter(options.claims()::contains))
+                        .toList();
     }
 
     private Optional<String> uncheckedLine() {
         return unchecked().isEmpty()
                 ? Optional.empty()
-                : Optional.of(ONLY_TERMINATIONS + ": \"" + String.join("\", \"", unchecked()) + '"');
+                : Optional.of(NOT_CHECKED + ": \"" + String.join("\", \"", unchecked()) + '"');
     }
 
     private String headline() {
@@ -117,6 +122,7 @@ record FairRuns(
             text.append("  undecided: no termination is claimed\n");
         }
         uncheckedLine().ifPresent(line -> text.append("  ").append(line).append('\n'));
+        claims.ifPresent(runs -> text.append(runs.text()));
         return text.toString();
     }
 
@@ -142,6 +148,7 @@ record FairRuns(
         data.put("always", always);
         data.put("again", again);
         data.put("unchecked", unchecked());
+        claims.ifPresent(runs -> data.put("report", runs.text().lines().toList()));
         data.put("terminations", cycles.stream().map(FairRuns::data).toList());
         return data;
     }
@@ -171,8 +178,8 @@ record FairRuns(
         }
         unchecked().stream()
                 .filter(options.claims()::contains)
-                .forEach(claim -> cases.add(
-                        ExplorationTests.undecided(claim, "undecided", ONLY_TERMINATIONS, ONLY_TERMINATIONS)));
+                .forEach(claim -> cases.add(ExplorationTests.undecided(claim, "undecided", NOT_CHECKED, NOT_CHECKED)));
+        failedClaims().ifPresent(runs -> cases.addAll(runs.tests().cases()));
         return ExplorationTests.suite(protocol, Duration.ZERO, Map.of("strength", headline()), cases);
     }
 
@@ -201,5 +208,6 @@ record FairRuns(
                 page.run(cycle.termination() + " for ever", found.trace(), rounds);
             }
         }
+        failedClaims().ifPresent(runs -> runs.show(page));
     }
 }
