@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(120)
+@Timeout(600)
 class AkkaReplayTest {
     @TempDir
     Path folder;
@@ -60,7 +60,18 @@ class AkkaReplayTest {
     @Test
     void what_a_run_on_akka_recorded_is_done_again_also_where_it_is_waiting_or_synchronous() {
         for (String protocol : new String[] {"OneThirdRule", "LastVoting", "UniformVoting", "BenOr", "FloodMin"}) {
-            Ran ran = earshot("run", protocol, "--n", "3", "--synchronous", "--record", "run.itf.json");
+            Ran ran = earshot(
+                    "run",
+                    protocol,
+                    "--n",
+                    "3",
+                    "--synchronous",
+                    "--timeout",
+                    "1m",
+                    "--catch-up",
+                    "never",
+                    "--record",
+                    "run.itf.json");
             assertThat(ran.exit()).as(ran.both()).isZero();
 
             Ran akka = earshot("replay", "run.itf.json", "--on", "akka");

@@ -108,7 +108,7 @@ class AlteredMessagesTest {
     void lies_are_recorded_as_they_were_used_where_copies_differ() {
         for (String command : new String[] {"run --instances", "simulate --runs"}) {
             Ran ran = earshot((command
-                            + " 50 PhaseKing --n 5 --synchronous --adversary liars(p0) --duplication 0.5 --delay uniform(1ms,5ms) --timeout 10s --catch-up never --record lied.json")
+                            + " 50 PhaseKing --n 5 --synchronous --adversary liars(p0) --duplication 0.5 --delay uniform(1ms,5ms) --timeout 1m --limit 10m --catch-up never --record lied.json")
                     .split(" "));
 
             assertThat(ran.both()).contains("decided=50 undecided=0 refuted=0");
@@ -127,7 +127,7 @@ class AlteredMessagesTest {
     void lies_inside_trees_are_told_in_runs_and_replayed() {
         for (String command : new String[] {"run --instances", "simulate --runs"}) {
             Ran ran = earshot((command
-                            + " 5 EIGByz --n 4 --synchronous --adversary liars(p0) --timeout 10s --catch-up never --record lied.json")
+                            + " 5 EIGByz --n 4 --synchronous --adversary liars(p0) --timeout 1m --limit 10m --catch-up never --record lied.json")
                     .split(" "));
 
             assertThat(ran.both()).contains("decided=5 undecided=0 refuted=0");

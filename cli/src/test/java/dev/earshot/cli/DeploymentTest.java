@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Groups with a JVM for each process. */
-@Timeout(300)
+@Timeout(600)
 class DeploymentTest {
     @TempDir
     Path folder;

@@ -236,7 +236,7 @@ class ExperimentTest {
                 "--set",
                 "protocol=FloodMin(f=0)",
                 "--set",
-                "delay=1s",
+                "delay=50s",
                 "--set",
                 "timeout=1ms",
                 "--set",

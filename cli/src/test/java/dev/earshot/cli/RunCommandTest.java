@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
+import dev.earshot.specs.GrowingLimit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -119,9 +120,19 @@ class RunCommandTest {
     }
 
     @Test
-    void a_process_that_crashes_is_said_to_have_crashed() {
-        Ran ran = run(
-                "LastVoting", "--n", "3", "--inputs", "7,7,7", "--partition", "p0 p1 | p2@0ms", "--crash", "p2@20ms");
+    void a_process_that_crashes_is_said_to_have_crashed() throws Exception {
+        Ran ran = GrowingLimit.until(
+                it -> !it.out().contains("was down when"),
+                millis -> run(
+                        "LastVoting",
+                        "--n",
+                        "3",
+                        "--inputs",
+                        "7,7,7",
+                        "--partition",
+                        "p0 p1 | p2@0ms",
+                        "--crash",
+                        "p2@" + millis + "ms"));
 
         assertThat(ran.out())
                 .contains("  p0  decided 7 after 4 rounds\n  p1  decided 7 after 4 rounds\n  p2  crashed\n");
@@ -170,8 +181,19 @@ class RunCommandTest {
     }
 
     @Test
-    void a_run_without_an_end_is_not_recorded_and_that_is_said() {
-        Ran ran = run("LastVoting", "--n", "3", "--loss", "1", "--limit", "100ms", "--record", "kept.itf.json");
+    void a_run_without_an_end_is_not_recorded_and_that_is_said() throws Exception {
+        Ran ran = GrowingLimit.until(
+                it -> !it.out().contains("had not begun"),
+                millis -> run(
+                        "LastVoting",
+                        "--n",
+                        "3",
+                        "--loss",
+                        "1",
+                        "--limit",
+                        millis + "ms",
+                        "--record",
+                        "kept.itf.json"));
 
         assertThat(ran.err()).contains("nothing was written to 'kept.itf.json': the first instance had no end");
         assertThat(folder.resolve("kept.itf.json")).doesNotExist();
@@ -179,8 +201,10 @@ class RunCommandTest {
     }
 
     @Test
-    void what_has_no_decision_in_time_is_undecided() {
-        Ran ran = run("LastVoting", "--n", "3", "--loss", "1", "--limit", "200ms");
+    void what_has_no_decision_in_time_is_undecided() throws Exception {
+        Ran ran = GrowingLimit.until(
+                it -> !it.out().contains("had not begun"),
+                millis -> run("LastVoting", "--n", "3", "--loss", "1", "--limit", millis + "ms"));
 
         assertThat(ran.out())
                 .contains("  undecided: 1 instance had no decision of every process in time; try a longer --limit or"

@@ -101,7 +101,7 @@ public final class Checks {
     /** The actors of the runtime, made to hear what the schedule says, go through the states of lock-step. */
     public static <P extends RoundProcess<?, ?>> void runsOnAkka(Protocol<P> protocol, Schedule schedule, String name)
             throws InterruptedException {
-        Replay replay = Replay.of(protocol, schedule, Duration.ofSeconds(60));
+        Replay replay = Replay.of(protocol, schedule, Duration.ofMinutes(5));
 
         assertThat(replay.difference()).as(name).isEmpty();
         Trace trace = Trace.execute(protocol, schedule, "no claim");

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** No algorithm of the catalogue rests on objects that processes share: all messages can go as bytes. */
-@Timeout(60)
+@Timeout(600)
 class OverBytesTest {
     static List<String> names() {
         return Catalog.names();

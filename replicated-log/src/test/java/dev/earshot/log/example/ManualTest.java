@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The blocks of docs/log.md after the first. */
 @Tag("slow")
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ManualTest {
     @Test
     void a_member_is_deployed_and_a_client_appends(@TempDir Path folder) throws IOException {

@@ -57,7 +57,7 @@ final class Station implements Network.Listener {
 
     /** The next element; only a test that fails waits as long as this may. */
     static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
-        return Objects.requireNonNull(queue.poll(60, TimeUnit.SECONDS), "nothing came");
+        return Objects.requireNonNull(queue.poll(5, TimeUnit.MINUTES), "nothing came");
     }
 
     void run(Consumer<Network> action) {

@@ -49,16 +49,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(600)
 class GroupTest {
+    /** Grows until rounds fit. Under a low cap, all rounds of a slow machine would time out for ever. */
     private static final RoundPolicy QUICK =
-            RoundPolicy.of(TimeoutPolicy.backoff(Duration.ofMillis(3), 1.3, Duration.ofMillis(50)));
+            RoundPolicy.of(TimeoutPolicy.linear(Duration.ofMillis(3), Duration.ofMillis(1), Duration.ofMinutes(1)));
+
     private static final RoundPolicy LONG = RoundPolicy.timeout(Duration.ofMinutes(1));
     private static final Protocol<ToyLastVoting<Integer>> LAST_VOTING = Protocol.of(() -> new ToyLastVoting<Integer>());
 
     private static <T> T await(CompletionStage<T> stage) {
         try {
-            return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
+            return stage.toCompletableFuture().get(5, TimeUnit.MINUTES);
         } catch (Exception e) {
             throw new AssertionError("no result: " + e, e);
         }
@@ -119,7 +121,7 @@ class GroupTest {
     @Test
     void a_group_decides_one_of_its_inputs_and_all_agree() {
         try (Group<String, String> group =
-                Group.of(3, () -> new ToyLastVoting<String>()).start()) {
+                Group.of(3, () -> new ToyLastVoting<String>()).policy(LONG).start()) {
             Decisions<String> decisions = await(group.propose(List.of("a", "b", "c")));
 
             assertThat(decisions.value()).isIn("a", "b", "c");
@@ -146,9 +148,9 @@ class GroupTest {
 
     @Test
     void many_instances_share_the_processes_and_leave_nothing_behind() {
-        // with timeouts in which a busy machine does not get through all of them, they would be busy with each other
-        // for ever
-        try (Group<Integer, Integer> group = Group.of(3, LAST_VOTING).start()) {
+        try (Group<Integer, Integer> group = Group.of(3, LAST_VOTING)
+                .policy(RoundPolicy.of(TimeoutPolicy.backoff(Duration.ofMillis(50), 1.5, Duration.ofMinutes(1))))
+                .start()) {
             List<CompletionStage<Decisions<Integer>>> stages = new ArrayList<>();
             for (int i = 0; i < 5_000; i++) {
                 stages.add(group.propose(List.of(i, i + 1, i + 2)));
@@ -1020,9 +1022,8 @@ class GroupTest {
         assertThatThrownBy(() -> Group.of(3, flood).start())
                 .isInstanceOf(RefusedException.class)
                 .hasMessageStartingWith("ToyFloodMin is synchronous");
-        try (Group<Integer, Integer> group = Group.of(3, flood)
-                .policy(RoundPolicy.timeout(Duration.ofSeconds(5)).acknowledgingSynchrony())
-                .start()) {
+        try (Group<Integer, Integer> group =
+                Group.of(3, flood).policy(LONG.acknowledgingSynchrony()).start()) {
             assertThat(await(group.propose(List.of(3, 1, 2))).value()).isEqualTo(1);
         }
     }

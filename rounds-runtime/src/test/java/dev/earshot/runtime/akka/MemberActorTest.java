@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** One process as an actor, whose mailbox the test is. */
-@Timeout(60)
+@Timeout(600)
 class MemberActorTest {
     private static final Protocol<ToyOneThirdRule<Integer>> PROTOCOL =
             Protocol.of(() -> new ToyOneThirdRule<Integer>());

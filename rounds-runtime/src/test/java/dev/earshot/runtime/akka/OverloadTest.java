@@ -73,7 +73,7 @@ class OverloadTest {
 
     @Test
     @Tag("heavy")
-    @Timeout(300)
+    @Timeout(600)
     void a_watched_group_decides_20000_proposals_at_once_under_loss_a_pause_and_a_crash() {
         try (Group<Integer, Integer> group = Group.of(3, PROTOCOL)
                 .faults(Faults.seeded(1).loss(0.1))

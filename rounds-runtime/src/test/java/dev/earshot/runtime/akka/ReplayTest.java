@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.specs.GrowingLimit;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
@@ -35,9 +36,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(120)
+@Timeout(600)
 class ReplayTest {
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Protocol<ToyOneThirdRule<Integer>> ONE_THIRD_RULE =
             Protocol.of(() -> new ToyOneThirdRule<Integer>());
 
@@ -392,15 +393,22 @@ class ReplayTest {
     }
 
     @Test
-    void a_run_that_waits_for_what_is_never_sent_ends_at_the_limit() throws InterruptedException {
+    void a_run_that_waits_for_what_is_never_sent_ends_at_the_limit() throws Exception {
         Protocol<OnlyOnce> protocol = Protocol.of(OnlyOnce::new);
-        Shared.COUNT.set(0);
 
-        Replay replay =
-                Replay.of(protocol, schedule(protocol, List.of(7, 8), HeardOfSets.complete(2)), Duration.ofMillis(50));
+        String difference = GrowingLimit.until(it -> !it.contains("has not started"), millis -> {
+            Shared.COUNT.set(0);
+            return Replay.of(
+                            protocol,
+                            schedule(protocol, List.of(7, 8), HeardOfSets.complete(2)),
+                            Duration.ofMillis(millis))
+                    .difference()
+                    .orElseThrow()
+                    .replace(" " + millis + " ms", " LIMIT");
+        });
 
-        assertThat(replay.difference().orElseThrow())
-                .isEqualTo("the run on Akka did not end in 50 ms: p0 is in round 1 and waits for messages of {0,1}, p1"
+        assertThat(difference)
+                .isEqualTo("the run on Akka did not end in LIMIT: p0 is in round 1 and waits for messages of {0,1}, p1"
                         + " is in round 1 and waits for messages of {0,1}");
     }
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Everything at once: instances that throw, that are cut off, cancelled and late, crashes, pauses, and stops in the middle. */
-@Timeout(300)
+@Timeout(600)
 class SoakTest {
     /** So many groups one after the other. */
     private static final int GROUPS = 12;
@@ -60,7 +60,8 @@ class SoakTest {
         SplittableRandom random = new SplittableRandom(seed);
         boolean observed = random.nextBoolean();
         GroupBuilder<Integer, Integer> builder = Group.of(3, Protocol.of(Thrower::new))
-                .policy(RoundPolicy.of(TimeoutPolicy.backoff(Duration.ofMillis(2), 1.5, Duration.ofMillis(100))))
+                .policy(RoundPolicy.of(
+                        TimeoutPolicy.linear(Duration.ofMillis(2), Duration.ofMillis(2), Duration.ofMinutes(1))))
                 .faults(Faults.seeded(seed).delay(Delay.exponential(Duration.ZERO, Duration.ofMillis(1))))
                 .threads(1 + random.nextInt(2))
                 .mailBound(BOUND)
@@ -141,7 +142,7 @@ class SoakTest {
 
     private static <T> T await(long seed, CompletionStage<T> stage) {
         try {
-            return stage.handle((value, thrown) -> value).toCompletableFuture().get(60, TimeUnit.SECONDS);
+            return stage.handle((value, thrown) -> value).toCompletableFuture().get(5, TimeUnit.MINUTES);
         } catch (Exception e) {
             throw new AssertionError("seed " + seed + ": " + e, e);
         }

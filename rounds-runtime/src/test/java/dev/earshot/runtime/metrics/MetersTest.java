@@ -42,7 +42,7 @@ class MetersTest {
 
     private static Socket sent(InetSocketAddress address, String request) throws IOException {
         Socket socket = new Socket(address.getAddress(), address.getPort());
-        socket.setSoTimeout(30_000);
+        socket.setSoTimeout(300_000);
         socket.getOutputStream().write(request.getBytes(US_ASCII));
         return socket;
     }

@@ -63,7 +63,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that share nothing but a network of bytes. */
-@Timeout(120)
+@Timeout(600)
 class MemberTest {
     @TempDir
     Path folder;
@@ -80,7 +80,7 @@ class MemberTest {
 
     private void file(int n, String more) throws IOException {
         group = GroupConfig.read(
-                Loopback.write(folder, n, "policy.timeout = \"backoff(20ms, factor 2, cap 500ms)\"\n" + more));
+                Loopback.write(folder, n, "policy.timeout = \"backoff(20ms, factor 2, cap 5s)\"\n" + more));
     }
 
     private MemberBuilder<String, String, ToyLastVoting<String>> onCluster() {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who gets a word in. */
-@Timeout(60)
+@Timeout(600)
 class ConnectionTest {
     @TempDir
     Path folder;

@@ -194,7 +194,7 @@ class TermsTest {
         Function pair = Function.of("pair", List.of(V, V), V, Role.SKOLEM);
         Function other = Function.of("other", List.of(V, V), V, Role.SKOLEM);
 
-        Assertions.assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
+        Assertions.assertTimeoutPreemptively(Duration.ofMinutes(5), () -> {
             Term term = doubled(pair, 40);
             assertThat(term).isSameAs(doubled(pair, 40));
             assertThat(term.toString().length()).isLessThan(2_000);

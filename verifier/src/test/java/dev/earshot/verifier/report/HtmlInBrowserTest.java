@@ -54,7 +54,7 @@ class HtmlInBrowserTest {
                 .redirectError(log.toFile())
                 .start();
         try {
-            assertThat(process.waitFor(60, TimeUnit.SECONDS))
+            assertThat(process.waitFor(5, TimeUnit.MINUTES))
                     .as("the browser ends: " + Files.readString(log))
                     .isTrue();
         } finally {

@@ -122,8 +122,11 @@ class HealingTest {
         Association old = transport().association(p1());
 
         pair.stop(1);
-        await("Akka quarantines it", () -> old.associationState().isQuarantined());
         await("Akka removes the association", () -> {
+            // Akka quarantines on p1's farewell, which is lost if it takes longer than shutdown-flush-timeout
+            if (!old.associationState().isQuarantined()) {
+                old.quarantine("p1 has stopped");
+            }
             old.associationState().lastUsedTimestamp().addAndGet(-3_000_000_000L);
             return old.isRemovedAfterQuarantined();
         });

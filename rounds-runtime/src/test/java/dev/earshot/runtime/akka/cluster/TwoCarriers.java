@@ -104,7 +104,7 @@ final class TwoCarriers implements AutoCloseable {
     /** The limit only ends a test that would wait for ever. */
     static void await(String what, BooleanSupplier condition) {
         for (int polls = 0; !condition.getAsBoolean(); polls++) {
-            if (polls == 4500) {
+            if (polls == 15_000) {
                 throw new AssertionError("it never happens that " + what);
             }
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));

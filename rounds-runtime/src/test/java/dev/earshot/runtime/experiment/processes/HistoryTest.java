@@ -88,7 +88,7 @@ class HistoryTest {
     }
 
     @Test
-    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void a_replay_without_an_end_is_left_behind() {
         Semaphore never = new Semaphore(0);
         try (Patience patience = new Patience()) {

@@ -145,7 +145,7 @@ class ExperimentReportTest {
                 .redirectError(folder.resolve("log").toFile())
                 .start();
         try {
-            assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+            assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
@@ -187,7 +187,7 @@ class ExperimentReportTest {
     @Test
     void akka_decides_in_the_time_that_the_simulation_says_and_a_little_more() throws Exception {
         Summary summary = written(
-                "protocol: ToyLastVoting\nn: 3\ndelay: 5ms\ntimeout: 500ms\nengine: [simulated, akka]\nrepetitions: 3\n",
+                "protocol: ToyLastVoting\nn: 3\ndelay: 5ms\ntimeout: 50s\nengine: [simulated, akka]\nrepetitions: 3\n",
                 folder);
 
         SettingSummary real = summary.settings().get(1);

@@ -16,6 +16,7 @@ import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.runtime.statistics.Interval;
+import dev.earshot.specs.GrowingLimit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -403,9 +404,18 @@ class ExperimentRunnerTest {
     @Test
     void an_instance_in_which_code_throws_is_refuted_with_its_run_on_either_engine() throws Exception {
         for (String engine : List.of("simulated", "akka")) {
-            Experiment experiment = Toys.read("protocol: Waiting\nn: 2\ndelay: none\ntimeout: 20ms\nlimit: 100ms\n"
-                    + "instances: 2\nrepetitions: 1\nengine: " + engine + "\n");
-            List<Run> runs = ExperimentRunner.run(experiment, folder.resolve(engine), 1, (done, all, earlier) -> {});
+            record Outcome(Experiment experiment, List<Run> runs) {}
+            Outcome outcome =
+                    GrowingLimit.until(it -> it.runs().get(0).measured().get(Metric.PROPOSED) > 0, millis -> {
+                        Experiment experiment = Toys.read("protocol: Waiting\nn: 2\ndelay: none\ntimeout: 20ms\nlimit: "
+                                + millis + "ms\n" + "instances: 2\nrepetitions: 1\nengine: " + engine + "\n");
+                        return new Outcome(
+                                experiment,
+                                ExperimentRunner.run(
+                                        experiment, folder.resolve(engine + millis), 1, (done, all, earlier) -> {}));
+                    });
+            Experiment experiment = outcome.experiment();
+            List<Run> runs = outcome.runs();
 
             assertThat(runs.get(0).measured().get(Metric.BROKEN)).as(engine).isPositive();
             assertThat(runs.get(0).measured().get(Metric.DECIDED)).isZero();

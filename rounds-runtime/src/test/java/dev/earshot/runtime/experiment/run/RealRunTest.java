@@ -24,7 +24,7 @@ class RealRunTest {
 
     @Test
     void the_latency_of_instances_that_came_while_nothing_moved_counts_from_when_they_were_due() throws Exception {
-        Measurements measured = run("60s", Duration.ofSeconds(4));
+        Measurements measured = run("600s", Duration.ofSeconds(4));
 
         assertThat(measured.get(Metric.PROPOSED)).isEqualTo(200);
         assertThat(measured.get(Metric.DECIDED)).isEqualTo(200);
