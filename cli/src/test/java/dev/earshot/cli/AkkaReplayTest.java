@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ class AkkaReplayTest {
         assertThat(akka.exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void what_a_run_on_akka_recorded_is_done_again_also_where_it_is_waiting_or_synchronous() {
         for (String protocol : new String[] {"OneThirdRule", "LastVoting", "UniformVoting", "BenOr", "FloodMin"}) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class AlteredMessagesTest {
         return earshot(Stream.concat(arguments, Stream.of(more)).toArray(String[]::new));
     }
 
+    @Tag("medium")
     @Test
     void thresholds_that_tolerate_them_hold_in_all_runs_and_in_samples() {
         assertThat(vote("explore", 1, 1).exit()).isZero();
@@ -92,6 +94,7 @@ class AlteredMessagesTest {
         assertThat(experiment.exit()).isEqualTo(3);
     }
 
+    @Tag("medium")
     @Test
     void one_liar_breaks_what_tolerates_none_by_a_run_that_is_replayed() {
         String[] lying = {"--adversary", "liars(p0)", "--runs", "300", "--loss", "0.2", "--record", "lied.json"};
@@ -104,6 +107,7 @@ class AlteredMessagesTest {
                 .contains("p0 altered to ", "refuted=1", "same=true");
     }
 
+    @Tag("medium")
     @Test
     void lies_are_recorded_as_they_were_used_where_copies_differ() {
         for (String command : new String[] {"run --instances", "simulate --runs"}) {

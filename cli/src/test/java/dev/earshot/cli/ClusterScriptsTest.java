@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
@@ -66,6 +67,7 @@ class ClusterScriptsTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void the_tasks_of_the_slurm_array_make_the_whole_study() throws Exception {
         Path script = DOCS.resolve("study.sbatch");

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -110,6 +111,7 @@ class CommandLineTest {
                 .contains("\tat dev.earshot.cli.");
     }
 
+    @Tag("medium")
     @Test
     void the_process_prints_what_the_command_prints_and_exits_with_its_code() throws Exception {
         Process process = new ProcessBuilder(

@@ -254,6 +254,7 @@ class DeploymentTest {
         assertThat(folder.resolve("spread/runs.csv")).hasSameBinaryContentAs(folder.resolve("alone/runs.csv"));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({
         "0, simulate BenOr --n 3 --runs 700 --loss 0.1",

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -228,6 +229,7 @@ class ExperimentTest {
         assertThat(Ran.in(folder, "replay", file).exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void a_synchronous_protocol_that_fails_on_akka_since_messages_are_late_says_so() {
         Ran ran = Ran.in(
@@ -251,6 +253,7 @@ class ExperimentTest {
                 .contains("  late:    who was not heard of had crashed, or its message was lost or came after");
     }
 
+    @Tag("medium")
     @Test
     void a_comparison_says_which_runs_had_false_claims() {
         String[] synchronous = {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
@@ -110,6 +111,7 @@ class ExploreJunitTest {
         assertThat(ran.exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void an_exhausted_budget_leaves_errors_that_say_why() throws Exception {
         Ran ran = earshot(

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,6 +93,7 @@ class ExploreTest {
                 .startsWith("REFUTED  MajorityVote.agreement!   n=1, 1 round");
     }
 
+    @Tag("medium")
     @Test
     void what_does_not_end_within_the_budget_is_undecided_and_says_what_was_seen() {
         Ran ran = earshot("explore", "LastVoting", "--n", "3", "--threads", "1", "--budget", "states=500,time=5m");

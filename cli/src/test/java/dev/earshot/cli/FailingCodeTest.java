@@ -136,6 +136,7 @@ class FailingCodeTest {
         assertThat(ran.exit()).as(ran.both()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void an_error_or_endless_recursion_is_the_fault_of_the_protocol() {
         SoftAssertions softly = new SoftAssertions();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The tables of docs/experiments.md say what is measured. A figure does not depend on what else is in the grid, so every build
+ * The tables of docs/experiments.md say what is measured. A figure does not depend on what else is in the grid, so every CI run
  * measures a part of each table, and the heavy one all of them.
  */
 class FiguresTest {
@@ -46,6 +46,7 @@ class FiguresTest {
         assertThat(faults).containsOnly("");
     }
 
+    @Tag("medium")
     @Test
     void serial_decisions_a_second_are_those_of_the_page() {
         progress("--set", "n=3", "--set", "close=enough,all", "--set", "load=sequential", "--set", "x=close");
@@ -105,6 +106,7 @@ class FiguresTest {
         shift();
     }
 
+    @Tag("medium")
     @Test
     void what_a_timeout_does_that_fits_the_later_delays_is_what_the_page_says() {
         shift("--set", "timeout=300ms");

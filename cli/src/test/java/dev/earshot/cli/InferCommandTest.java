@@ -56,6 +56,7 @@ class InferCommandTest {
                 .isZero();
     }
 
+    @Tag("medium")
     @Test
     void a_false_claim_is_refuted() throws IOException {
         Ran inferred = ran("infer", "phase()", "");

@@ -80,6 +80,7 @@ class InterruptionTest {
         assertThat(process.getInputStream()).hasContent("partial");
     }
 
+    @Tag("medium")
     @Test
     void a_verification_ends_with_the_process_and_tells_which_obligations_were_decided() throws Exception {
         assertThat(interruptedSaying(
@@ -110,6 +111,7 @@ class InterruptionTest {
         assertThat(folder.resolve("kept/earshot.txt")).doesNotExist();
     }
 
+    @Tag("medium")
     @Test
     void an_exploration_ends_with_the_process_and_tells_what_it_saw() throws Exception {
         assertThat(interruptedSaying(PATIENT, "", "explore", "LastVoting", "--n", "3"))
@@ -117,6 +119,7 @@ class InterruptionTest {
                 .contains("RESULT holds=0 not_refuted=0 refuted=0 ");
     }
 
+    @Tag("medium")
     @Test
     void an_experiment_ends_with_the_process_and_says_what_is_kept() throws Exception {
         String[] command = {

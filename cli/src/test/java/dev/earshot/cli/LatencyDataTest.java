@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ class LatencyDataTest {
         assertThat(ran.out()).contains("after 2 rounds, at 5.000 ms");
     }
 
+    @Tag("medium")
     @Test
     void an_experiment_in_utf_16_says_once_what_it_read() throws IOException {
         Files.writeString(folder.resolve("d.txt"), "h : 4.00 8.00\n");

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -267,6 +268,7 @@ class LauncherTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({
         "EARSHOT_JAVA_OPTS, -Dnothing, UseSerialGC += true",

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,6 +146,7 @@ class LimitsTest {
         assertThat(ran.exit()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void running_out_of_memory_is_one_line_and_bad_input() throws Exception {
         Files.writeString(folder.resolve("long.json"), "[" + "[],".repeat(2_000_000) + "[]]");

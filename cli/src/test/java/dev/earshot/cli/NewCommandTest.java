@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,7 @@ class NewCommandTest {
         System.clearProperty("earshot.repository");
     }
 
+    @Tag("medium")
     @Test
     void a_new_project_has_an_algorithm_whose_claims_are_all_proved() throws IOException {
         Ran made = Ran.in(folder, "new", "vote", "--package", "org.acme.votes");

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class OutputTest {
         return new Ran(exit, "", err.toString(StandardCharsets.UTF_8), "");
     }
 
+    @Tag("medium")
     @Test
     void output_that_nobody_can_read_is_no_success_of_any_command() {
         for (List<String> command : List.of(
@@ -89,6 +91,7 @@ class OutputTest {
         assertThat(ran.exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void a_full_disk_is_noticed_by_a_process_too() throws Exception {
         Path device = Path.of("/dev/full");
@@ -141,6 +144,7 @@ class OutputTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void what_is_decided_and_cannot_be_written_is_no_success_and_no_error_of_earshot() throws IOException {
         Path device = Path.of("/dev/full");
@@ -154,6 +158,7 @@ class OutputTest {
         assertThat(ran.exit()).isEqualTo(3);
     }
 
+    @Tag("medium")
     @Test
     void a_folder_that_this_command_writes_to_is_refused_to_another_process() throws Exception {
         Console console = Console.ofProcess(Map.of());

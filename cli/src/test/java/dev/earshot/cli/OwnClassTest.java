@@ -104,6 +104,7 @@ class OwnClassTest {
         assertThat(ran.out().lines().findFirst().orElseThrow()).endsWith(" from " + path);
     }
 
+    @Tag("medium")
     @Test
     void a_copy_is_refuted_and_its_run_is_replayed_on_the_copy() {
         Ran verified = earshot("verify OneThirdRule --classpath copy.jar --quick --cases 5 --claim agreement");
@@ -184,6 +185,7 @@ class OwnClassTest {
         assertThat(ran.err()).contains("model/classes has a copy of dev.earshot.specs.DecidingProcess");
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -200,6 +202,7 @@ class OwnClassTest {
                 .containsExactly("you.jar");
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"junit, name=\"origin\" value=\"you.jar\"", "html, </code> from you.jar"})
     void every_format_names_the_origin(String format, String expected) {

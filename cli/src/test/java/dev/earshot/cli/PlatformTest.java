@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class PlatformTest {
         return new ProcessBuilder(line).directory(folder.toFile()).start();
     }
 
+    @Tag("medium")
     @Test
     void where_the_solver_cannot_be_loaded_proving_is_refused_with_the_platforms_on_which_it_can() throws Exception {
         Process process = onRiscV("verify", "TwoPhaseCommit", "--cases", "1");
@@ -47,6 +49,7 @@ class PlatformTest {
         assertThat(process.waitFor()).isEqualTo(3);
     }
 
+    @Tag("medium")
     @Test
     void what_needs_no_solver_works_there() throws Exception {
         assertThat(onRiscV("explore", "OneThirdRule", "--n", "2").waitFor()).isZero();

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ class SampleAndReplayTest {
         assertThat(ran.exit()).isZero();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {"sample", "explore"})
     void a_counterexample_is_shown_and_replays_although_the_default_folder_cannot_be_written(String command)
@@ -138,6 +140,7 @@ class SampleAndReplayTest {
         assertThat(ran.exit()).isEqualTo(2);
     }
 
+    @Tag("medium")
     @Test
     void the_same_seed_gives_the_same_sample_whatever_the_locale() {
         Locale before = Locale.getDefault();

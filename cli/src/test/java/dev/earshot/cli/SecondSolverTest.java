@@ -126,6 +126,7 @@ class SecondSolverTest {
                         .toArray(String[]::new));
     }
 
+    @Tag("medium")
     @Test
     void every_proof_is_put_to_the_second_solver() throws IOException {
         Ran ran = verify(solver(FAKE.replace("ANSWER", "unsat")), "--format", "json");
@@ -149,6 +150,7 @@ class SecondSolverTest {
         assertThat(ran.exit()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void a_solver_that_does_not_know_confirms_nothing_and_changes_no_verdict() throws IOException {
         Ran ran = verifySmall(solver(FAKE.replace("ANSWER", "unknown")));
@@ -158,6 +160,7 @@ class SecondSolverTest {
         assertThat(ran.exit()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void unsat_after_an_error_confirms_nothing() throws IOException {
         Ran ran = verifySmall(solver(FAKE.replace("ANSWER", "'(error \"unknown symbol\")' >&2; echo unsat")));
@@ -166,6 +169,7 @@ class SecondSolverTest {
         assertThat(ran.exit()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void a_solver_that_calls_a_part_satisfiable_contradicts_the_proof() throws IOException {
         Ran ran = verifySmall(solver(FAKE.replace("ANSWER", "sat")));

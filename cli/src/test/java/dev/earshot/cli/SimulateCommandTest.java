@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -126,6 +127,7 @@ class SimulateCommandTest {
                         + " --processes, each process has a real journal\n");
     }
 
+    @Tag("medium")
     @Test
     void a_run_in_one_jvm_takes_the_time_of_suspicion_and_one_on_processes_refuses_it() {
         String command = "run LastVoting --n 3 --crash p0 --timeout 1h --suspect-after 1ms";

@@ -136,6 +136,7 @@ class SurfaceTest {
         assertKept("keys");
     }
 
+    @Tag("medium")
     @Test
     void the_results_of_running_and_exploring_stay() throws IOException {
         both("list");
@@ -168,6 +169,7 @@ class SurfaceTest {
         assertKept("running");
     }
 
+    @Tag("medium")
     @Test
     void the_results_of_verifying_stay() throws IOException {
         both("show ECHO -P flip=0");

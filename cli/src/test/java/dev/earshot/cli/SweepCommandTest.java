@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ class SweepCommandTest {
                         .toArray(String[]::new));
     }
 
+    @Tag("medium")
     @Test
     void values_that_are_allowed_and_wrong_fail_the_sweep() throws IOException {
         Ran ran = fractions("p.n() < 10", "-P", "adopt=8", "-P", "decide=7..8");

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +118,7 @@ class VerifyTest {
         assertThat(replayed.exit()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void a_step_that_may_be_unreachable_is_not_inductive_also_when_it_is_replayed() throws IOException {
         String claim = "spec.property(\"agreement\", Consensus.agreement());";
@@ -136,6 +138,7 @@ class VerifyTest {
         assertThat(replayed.exit()).isEqualTo(2);
     }
 
+    @Tag("medium")
     @Test
     void a_report_in_a_format_is_all_of_stdout_or_a_file_beside_the_text() throws IOException {
         Ran printed = hasty("", "", "--format", "json", "--annotations");
@@ -233,6 +236,7 @@ class VerifyTest {
         assertThat(ran.exit()).isEqualTo(3);
     }
 
+    @Tag("medium")
     @Test
     void what_is_read_and_what_is_to_be_proved_is_shown_and_written_as_scripts() throws IOException {
         Golden.compare("show.txt", placeless(earshot("show", "OneThirdRule").both()));

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -136,12 +137,14 @@ class ArchiveTest {
         assertThat(home.resolve(".cache/earshot")).isNotEmptyDirectory();
     }
 
+    @Tag("medium")
     @Test
     void it_runs_a_group_of_processes() throws Exception {
         assertThat(succeed(work, "earshot run LastVoting --n 3 --processes"))
                 .contains("RESULT instances=1 decided=1 undecided=0 refuted=0");
     }
 
+    @Tag("medium")
     @Test
     void it_runs_an_experiment() throws Exception {
         succeed(work, "earshot experiment '" + prefix + "/share/doc/earshot/docs/experiments/first.yaml' --out study");
@@ -160,6 +163,7 @@ class ArchiveTest {
                 work.resolve("empty"), Path.of(System.getProperty("fetched")).toUri()));
     }
 
+    @Tag("medium")
     @Test
     void a_new_project_builds_from_an_empty_maven_repository() throws Exception {
         writeSettings();

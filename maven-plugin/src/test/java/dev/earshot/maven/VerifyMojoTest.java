@@ -15,6 +15,7 @@ import org.apache.maven.model.Plugin;
 import org.apache.maven.plugin.MojoExecutionException;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.SystemStreamLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ class VerifyMojoTest {
         assertThat(project.resolve("out/earshot.html")).content().contains("TwoThirdsVote");
     }
 
+    @Tag("medium")
     @Test
     void a_refuted_claim_fails_the_build_and_leaves_its_run() throws Exception {
         VerifyMojo mojo = mojo("MajorityVote");
@@ -128,6 +130,7 @@ class VerifyMojoTest {
         assertThat(log).containsExactly("info: skipped: a module with packaging pom has no classes");
     }
 
+    @Tag("medium")
     @Test
     void inherited_claims_are_verified_and_what_is_left_out_is_named() throws Exception {
         VerifyMojo mojo = compiled(FAMILY);

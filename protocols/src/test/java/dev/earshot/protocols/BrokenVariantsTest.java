@@ -190,6 +190,7 @@ class BrokenVariantsTest {
         assertThat(runs).doesNotContain("no run");
     }
 
+    @Tag("medium")
     @Test
     void a_run_breaks_each_variant_of_some_small_algorithms() throws Exception {
         if (Golden.isUpdated()) {

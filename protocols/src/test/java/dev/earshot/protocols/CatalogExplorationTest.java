@@ -83,6 +83,7 @@ class CatalogExplorationTest {
                 .containsExactlyInAnyOrderElementsOf(Catalog.names());
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource(textBlock = ALL_ROUNDS)
     void every_claim_holds_in_exactly_these_states(String name, int n, long states, String strength) {
@@ -108,6 +109,7 @@ class CatalogExplorationTest {
         every_claim_holds_in_exactly_these_states_among_more(name, n, states, strength);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource(textBlock = FIRST_ROUNDS)
     void no_claim_breaks_in_exactly_these_states_of_the_first_rounds(String name, int n, long states, String strength) {
@@ -130,6 +132,7 @@ class CatalogExplorationTest {
         assertThat(exploration.summary().tally().orbits()).isEqualTo(orbits);
     }
 
+    @Tag("medium")
     @Test
     void claims_hold_within_a_bound_that_is_asked_for() {
         Protocol<?> floodMin = Catalog.find("FloodMin").orElseThrow().load(4, Map.of());
@@ -321,6 +324,7 @@ class CatalogExplorationTest {
         return twins().filter(it -> cheap.contains((String) it.get()[0]));
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("cheapTwins")
     void the_number_of_states_is_that_of_the_reference(
@@ -396,6 +400,7 @@ class CatalogExplorationTest {
                         "ApproximateAgreement");
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({
         "UniformVoting, 2",

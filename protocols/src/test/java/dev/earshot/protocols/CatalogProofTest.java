@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.verifier.Report;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ class CatalogProofTest {
         return REPORTS.computeIfAbsent(entry, it -> CatalogProofs.verified(it, 0));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("dev.earshot.protocols.CatalogProofs#central")
     void every_claim_is_proved_for_every_n(Entry entry) {
@@ -35,6 +37,7 @@ class CatalogProofTest {
     }
 
     /** The planted excess is a real report, held against the smaller budget of another algorithm. */
+    @Tag("medium")
     @Test
     void an_effort_above_the_budget_fails() {
         Report report = verified(Catalog.find("OneThirdRule").orElseThrow());

@@ -42,7 +42,7 @@ final class CatalogProofs {
                 .toList();
     }
 
-    /** The algorithms that every build proves: the best known, and cheap ones of other families. */
+    /** The algorithms that {@code -Pmedium} proves: the best known, and cheap ones of other families. */
     static List<Entry> central() {
         return Stream.of(
                         "OneThirdRule",

@@ -18,6 +18,7 @@ class CatalogReadingTest {
         return CatalogProofs.entries();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("entries")
     void what_is_read_of_every_algorithm_is_what_its_code_does(Entry entry) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -32,6 +33,7 @@ class CatalogScopeTest {
                 .toList();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("entries")
     void no_hypothesis_is_left_unsaid(Entry entry) {

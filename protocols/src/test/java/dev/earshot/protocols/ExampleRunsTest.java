@@ -29,6 +29,7 @@ class ExampleRunsTest {
                 .toList();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({
         "Ute, 5",

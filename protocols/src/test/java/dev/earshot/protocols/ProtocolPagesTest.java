@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,7 @@ class ProtocolPagesTest {
         return Catalog.entries();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("entries")
     void the_page_of_an_algorithm_is_made_from_its_source(Entry entry) throws IOException {

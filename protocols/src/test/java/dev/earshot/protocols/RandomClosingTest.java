@@ -40,6 +40,7 @@ class RandomClosingTest {
         return Catalog.names();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("names")
     void closing_rounds_at_random_moments_breaks_only_what_is_said_to_be_broken(String name) {

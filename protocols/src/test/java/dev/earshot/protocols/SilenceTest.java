@@ -16,6 +16,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An algorithm that waits until it has heard of a majority, though only a coordinator sends: what is proved of it is what happens. */
@@ -23,6 +24,7 @@ class SilenceTest {
     private static final Protocol<ToyLedVoting> PROTOCOL = Protocol.of(ToyLedVoting::new);
     private static final List<Integer> INPUTS = List.of(3, 1, 2);
 
+    @Tag("medium")
     @Test
     void it_is_proved_to_terminate() {
         assertThat(new Verifier().verify(PROTOCOL).claims())
@@ -31,6 +33,7 @@ class SilenceTest {
                 .satisfies(claim -> assertThat(claim.verdict()).isInstanceOf(Verdict.Proved.class));
     }
 
+    @Tag("medium")
     @Test
     void it_decides_on_akka() {
         try (Group<Integer, Integer> group =

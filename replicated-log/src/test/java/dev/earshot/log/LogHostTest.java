@@ -177,6 +177,7 @@ class LogHostTest {
         assertThat(append(log, "a")).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void a_host_is_refused_without_a_folder_without_tls_and_without_its_address() throws IOException {
         String noFolder = "p0 has no folder for its logs; give the builder directory(...), or say inMemory() if the"

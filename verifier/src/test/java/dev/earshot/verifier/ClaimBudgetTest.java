@@ -16,6 +16,7 @@ import dev.earshot.verifier.smt.Settings;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What cannot be decided is given up early. The claims with 19 are false only in groups that nobody searches. */
@@ -76,6 +77,7 @@ class ClaimBudgetTest {
                 .hasExactlyElementsOfTypes(Verdict.Unknown.class, Verdict.NotInductive.class);
     }
 
+    @Tag("medium")
     @Test
     void the_other_claims_are_proved_again_only_if_a_small_run_may_break_them() {
         for (int few : List.of(19, 3)) {

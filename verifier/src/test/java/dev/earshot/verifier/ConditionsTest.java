@@ -14,6 +14,7 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The code of constraints, assumptions and conditions may not throw either. */
@@ -110,6 +111,7 @@ class ConditionsTest {
                 .hasSize(1);
     }
 
+    @Tag("medium")
     @Test
     void an_assumption_that_may_throw_leaves_nothing_proved() {
         Report report = ToyBudget.verifier().verify(Protocol.of(Listening::new, spec -> {

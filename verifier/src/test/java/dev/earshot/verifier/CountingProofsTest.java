@@ -23,6 +23,7 @@ import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Proofs that compare sets of processes as wholes: those here take hundreds of times as long, or fail, if all parts are compared. */
@@ -391,6 +392,7 @@ class CountingProofsTest {
         assertThat(open(Protocol.of(Leaders::new), 0)).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void three_values_among_the_living_need_two_new_crashes() {
         assertThat(open(Protocol.of(Minima::new))).noneMatch(name -> name.startsWith("Flood keeps"));

@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Asking whether a round has heard enough changes nothing, or nothing is proved. */
@@ -139,6 +140,7 @@ class EnoughTest {
         assertThat(report(Careful::new, amongMajorities()).exitCode()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void what_throws_on_what_was_heard_so_far_leaves_nothing_proved() {
         String failing =

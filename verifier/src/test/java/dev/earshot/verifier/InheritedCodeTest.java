@@ -12,6 +12,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What algorithms inherit from the model is read as their own code, and told where they call it. */
@@ -91,6 +92,7 @@ class InheritedCodeTest {
                 .verdict();
     }
 
+    @Tag("medium")
     @Test
     void the_method_that_runs_is_the_one_that_is_read() {
         assertThat(agreement(FollowOne::new)).isInstanceOf(Verdict.Proved.class);

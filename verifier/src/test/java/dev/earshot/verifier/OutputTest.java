@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is put out is what the claims speak of, and looking at it changes nothing. */
@@ -133,6 +134,7 @@ class OutputTest {
                 .verdict();
     }
 
+    @Tag("medium")
     @Test
     void consensus_is_proved_of_what_is_put_out() {
         assertThat(verdict(Honest::new, "agreement")).isInstanceOf(Verdict.Proved.class);
@@ -140,17 +142,20 @@ class OutputTest {
         assertThat(verdict(Honest::new, "irrevocability")).isInstanceOf(Verdict.Proved.class);
     }
 
+    @Tag("medium")
     @Test
     void consensus_is_refuted_where_something_else_is_put_out_than_what_was_agreed_on() {
         assertThat(verdict(Hasty::new, "agreement")).isInstanceOf(Verdict.Refuted.class);
         assertThat(verdict(Fickle::new, "validity")).isInstanceOf(Verdict.Refuted.class);
     }
 
+    @Tag("medium")
     @Test
     void irrevocability_is_refuted_where_what_was_put_out_changes() {
         assertThat(verdict(Fickle::new, "irrevocability")).isInstanceOf(Verdict.Refuted.class);
     }
 
+    @Tag("medium")
     @Test
     void a_result_that_may_throw_leaves_nothing_proved() {
         Protocol<Careless> protocol =

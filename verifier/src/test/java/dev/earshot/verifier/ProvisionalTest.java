@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A quick proof is told before its small groups are searched, and counts only afterwards. */
@@ -66,6 +67,7 @@ class ProvisionalTest {
         return report.claims().stream().flatMap(it -> it.obligations().stream()).toList();
     }
 
+    @Tag("medium")
     @Test
     void the_small_groups_are_searched_after_the_provisional_answer() {
         Report report = verified(false);

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Integers are mathematical in a proof, and a proof counts only where those of the code are the same. */
@@ -296,6 +297,7 @@ class RangesTest {
                 .verdict();
     }
 
+    @Tag("medium")
     @Test
     void a_counter_that_may_wrap_around_leaves_nothing_proved() {
         Report report = verified(CountingFast::new, "not negative", g -> g.forAll(p -> p.count >= 0));
@@ -313,6 +315,7 @@ class RangesTest {
         assertThat(report.exitCode()).isEqualTo(2);
     }
 
+    @Tag("medium")
     @Test
     void a_claim_that_overflows_is_not_proved() {
         Report report = verified(Careful::new, "more", g -> g.forAll(p -> p.x + 1 > p.x));

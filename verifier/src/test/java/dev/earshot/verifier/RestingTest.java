@@ -16,6 +16,7 @@ import dev.earshot.verifier.store.ProofStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,6 +70,7 @@ class RestingTest {
                 .orElseThrow();
     }
 
+    @Tag("medium")
     @Test
     void a_claim_that_follows_from_one_that_is_not_proved_is_given_that_and_counted_in_one_line() {
         Report report = verified(spec -> {
@@ -100,6 +102,7 @@ class RestingTest {
         assertThat(report.exitCode()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void what_rests_on_an_assumption_that_is_not_shown_possible_is_one_line() {
         Report report = verified(spec -> {
@@ -118,6 +121,7 @@ class RestingTest {
                 .doesNotContain("no bounded check");
     }
 
+    @Tag("medium")
     @Test
     void a_condition_of_good_rounds_that_is_not_shown_possible_concerns_its_termination_only() {
         Report report = verified(spec -> {
@@ -131,6 +135,7 @@ class RestingTest {
         assertThat(claim(report, "steps are counted").verdict()).isInstanceOf(Verdict.Proved.class);
     }
 
+    @Tag("medium")
     @Test
     void a_termination_from_states_that_no_run_reaches_is_not_proved_by_proofs_that_were_kept(@TempDir Path folder) {
         Specification<Counting> specification = spec -> spec.termination("from nine")
@@ -149,6 +154,7 @@ class RestingTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_termination_from_states_that_no_run_reaches_is_not_proved() {
         Specification<Counting> specification = spec -> {
@@ -174,6 +180,7 @@ class RestingTest {
                                                 + " \\(RestingTest\\.java:\\d+\\)"));
     }
 
+    @Tag("medium")
     @Test
     void what_is_enforced_and_does_not_imply_the_assumption_is_refuted_by_a_run_that_it_allows() {
         Specification<Counting> specification = (Spec<Counting> spec) -> {
@@ -196,6 +203,7 @@ class RestingTest {
         assertThat(report.exitCode()).isEqualTo(1);
     }
 
+    @Tag("medium")
     @Test
     void that_an_invariant_about_who_is_alive_is_missing_is_said() {
         Report report = verified(spec -> {

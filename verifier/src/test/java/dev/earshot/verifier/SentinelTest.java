@@ -11,6 +11,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.validation.Validator;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ends of int and long are numbers like others: code takes them for "nothing yet". */
@@ -174,6 +175,7 @@ class SentinelTest {
         assertProvedAndRefuted(report);
     }
 
+    @Tag("medium")
     @Test
     void a_claim_that_adds_to_the_end_of_long_is_left_open() {
         Report report = ToyBudget.verifier().verify(Protocol.of(OfLong::new, spec -> {

@@ -12,6 +12,7 @@ import dev.earshot.specs.heardof.PerRound;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each claim here asks for the decision of a process that is sure. No invariant says that it has one. */
@@ -66,6 +67,7 @@ class ThrowingClaimsTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_claim_about_a_state_that_may_throw_is_not_inductive() {
         for (Specification<Sure> claims : List.<Specification<Sure>>of(

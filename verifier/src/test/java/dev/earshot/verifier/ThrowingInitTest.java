@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Violation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Inputs with which {@code init} throws, or goes on with a number that has wrapped around. */
@@ -110,6 +111,7 @@ class ThrowingInitTest {
                 .satisfies(run -> assertThat(run.schedule().inputs()).containsExactly(12_345));
     }
 
+    @Tag("medium")
     @Test
     void a_claim_about_states_that_it_never_makes_is_not_refuted() {
         Report report = ToyBudget.verifier()
@@ -121,6 +123,7 @@ class ThrowingInitTest {
                 .containsExactly(Violation.DEFINEDNESS);
     }
 
+    @Tag("medium")
     @Test
     void what_only_a_number_beyond_its_type_breaks_is_left_open() {
         Report report = ToyBudget.verifier()

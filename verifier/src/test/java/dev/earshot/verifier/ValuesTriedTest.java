@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** False claims about integers: what breaks them is found where the code's constants and signs say. */
@@ -99,6 +100,7 @@ class ValuesTriedTest {
                 .orElseThrow();
     }
 
+    @Tag("medium")
     @Test
     void negative_numbers_and_those_near_constants_are_tried() {
         assertThat(computing(g -> g.forAll(p -> p.rest != -2))).isInstanceOf(Verdict.Refuted.class);

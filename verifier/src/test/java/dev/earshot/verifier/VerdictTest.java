@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class VerdictTest {
@@ -338,6 +339,7 @@ class VerdictTest {
                         refuted -> assertThat(refuted.trace().schedule().n()).isEqualTo(2));
     }
 
+    @Tag("medium")
     @Test
     void a_proof_from_premises_that_no_small_group_was_seen_to_satisfy_is_no_proof() {
         ClaimReport claim = claim(verified(Far.class), "it adds up");
@@ -352,6 +354,7 @@ class VerdictTest {
                                                 + " in the code, so it may say nothing"));
     }
 
+    @Tag("medium")
     @Test
     void a_branch_that_is_never_taken_is_told() {
         List<String> notes = verified(Cautious.class).notes();
@@ -366,6 +369,7 @@ class VerdictTest {
                         + " that is impossible for every n");
     }
 
+    @Tag("medium")
     @Test
     void an_assumption_is_possible_if_some_simple_heard_of_sets_meet_it_in_groups_of_any_size() {
         assertThat(assumed(spec ->
@@ -385,6 +389,7 @@ class VerdictTest {
                 .isInstanceOf(Verdict.Vacuous.class);
     }
 
+    @Tag("medium")
     @Test
     void from_which_n_on_an_assumption_is_known_to_be_possible_is_told() {
         Specification<Cautious> specification =

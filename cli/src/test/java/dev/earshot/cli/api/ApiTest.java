@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -40,6 +41,7 @@ class ApiTest {
             "dev/earshot/verifier/transition/CodePlace",
             "dev/earshot/verifier/transition/Enforced");
 
+    @Tag("medium")
     @TestFactory
     Stream<DynamicTest> nothing_that_a_release_promised_is_broken() {
         List<Path> lists = Source.files(LISTS, ".signatures");

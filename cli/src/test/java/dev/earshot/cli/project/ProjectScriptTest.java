@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,6 +156,7 @@ class ProjectScriptTest {
         assertThat(run("list")).endsWith("\nlist\nexit 2");
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {"core/src/main/java/Vote.java", "sources/Vote.java"})
     void a_changed_source_with_an_old_time_is_compiled(String name) throws Exception {

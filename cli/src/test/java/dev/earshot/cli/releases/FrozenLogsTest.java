@@ -98,6 +98,7 @@ class FrozenLogsTest {
     }
 
     /** p0 was removed, p1 was stopped before the last two writes, and the others were killed. */
+    @Tag("medium")
     @Test
     void the_folders_of_a_key_value_store_have_its_keys_deadlines_and_members() throws IOException {
         LogHost.Builder builder = LogHost.builder()

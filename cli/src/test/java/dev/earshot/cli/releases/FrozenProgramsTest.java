@@ -107,6 +107,7 @@ class FrozenProgramsTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_broken_protocol_with_claims_on_fields_is_refuted() throws Exception {
         Answered ran = Answered.in(

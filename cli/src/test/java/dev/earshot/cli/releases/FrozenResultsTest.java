@@ -131,6 +131,7 @@ class FrozenResultsTest {
         assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(Release.FIRST.file("experiment/runs.csv"));
     }
 
+    @Tag("medium")
     @Test
     void a_summary_fits_the_schemas_of_the_releases_apart_from_new_members() throws IOException {
         experiment("new", 100);
@@ -142,6 +143,7 @@ class FrozenResultsTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_report_has_all_that_the_reports_and_schemas_of_the_releases_have() throws IOException {
         JsonNode report = JSON.readTree(Answered.in(

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class FrozenTracesTest {
         assertThat(ran.exit()).isEqualTo(2);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({
         "FIRST, MajorityVote-agreement, 1",

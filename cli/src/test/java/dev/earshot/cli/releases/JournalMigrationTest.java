@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -104,11 +105,13 @@ class JournalMigrationTest {
         return operations;
     }
 
+    @Tag("medium")
     @Test
     void a_crash_at_any_step_leaves_the_old_journal_or_the_new_one_whole() throws IOException {
         assertThat(crashEverywhere(path -> false)).isGreaterThan(10);
     }
 
+    @Tag("medium")
     @Test
     void these_crashes_catch_a_missing_sync_of_the_file_or_of_its_folder() {
         assertThatThrownBy(() -> crashEverywhere(path -> !path.equals(folder))).hasMessageContaining("is damaged");

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class VerifyProgressTest {
@@ -41,6 +42,7 @@ class VerifyProgressTest {
                 .containsExactly("so far   Voting: none of 2 obligations is open; the checks go on");
     }
 
+    @Tag("medium")
     @Test
     void an_open_obligation_is_named() {
         assertThat(soFar(Options.usual(), false))
@@ -64,6 +66,7 @@ class VerifyProgressTest {
                 .isEqualTo("so far   Voting: 1 of 1 obligation open; the checks go on");
     }
 
+    @Tag("medium")
     @Test
     void nothing_is_said_where_no_proof_was_looked_for() {
         assertThat(soFar(Options.usual().quickly(), true)).isEmpty();

@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -109,6 +110,7 @@ class EIGByzAmongFiveTest {
         return runs;
     }
 
+    @Tag("medium")
     @Test
     void no_run_breaks_agreement_or_unanimity() {
         assertThat(prover.satisfiable("runs", runs(), N)).isInstanceOf(SearchResult.Found.class);
@@ -129,6 +131,7 @@ class EIGByzAmongFiveTest {
         assertThat(executed(((SearchResult.Found) found).structure())).contains(0, 1);
     }
 
+    @Tag("medium")
     @Test
     void the_code_sends_and_decides_what_the_formulas_say() {
         Function someone = Function.of("someone", List.of(), Sort.PID, Role.SKOLEM);

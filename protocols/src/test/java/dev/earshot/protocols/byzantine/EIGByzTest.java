@@ -49,6 +49,7 @@ class EIGByzTest {
         return Sampler.of(protocol, n).values(2).rounds(3).runs(runs).seed(1).sample();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"5, 1000", "7, 200"})
     void two_that_lie_inside_their_trees_break_no_claim(int n, int runs) {
@@ -79,6 +80,7 @@ class EIGByzTest {
                         && p.vals.child(a.id()).child(b.id()).value() == truth));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({EACH_ROUND + ", 5", ALL_ROUNDS + ", 5"})
     void random_runs_break_it_without_either_predicate(String dropped, int n) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class BrokenTwoPhaseCommitProofTest {
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"COMMIT_ON_VOTES_HEARD, commit validity, 1, 2"})
     void an_execution_breaks_the_claim(Flaw flaw, String claim, int n, int rounds) {

@@ -44,6 +44,7 @@ class AlteredAteTest {
         assertThat(run.now().processes()).extracting(p -> p.decided()).containsExactly(false, true, true, true, true);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"4, 2, 2, 0", "5, 4, 4, 1", "9, 8, 8, 2"})
     void no_claim_breaks_while_at_most_alpha_messages_to_each_are_altered(int n, int t, int e, int alpha) {

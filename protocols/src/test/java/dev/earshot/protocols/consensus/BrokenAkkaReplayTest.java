@@ -97,6 +97,7 @@ class BrokenAkkaReplayTest {
         });
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("amongTwo")
     void what_exploring_finds_breaks_on_akka_too(String name, Protocol<?> protocol, int n) throws InterruptedException {

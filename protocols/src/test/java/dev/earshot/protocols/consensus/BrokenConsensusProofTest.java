@@ -57,6 +57,7 @@ class BrokenConsensusProofTest {
                 Arguments.of(lastVoting(BrokenLastVoting.Flaw.READY_ON_A_THIRD), 5, 8));
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0} among {1} in {2} rounds")
     @MethodSource("weaklyAssumed")
     void an_execution_breaks_agreement(Protocol<?> broken, int n, int rounds) {
@@ -85,6 +86,7 @@ class BrokenConsensusProofTest {
     }
 
     /** With an assumption that nothing satisfies everything could be proved. */
+    @Tag("medium")
     @Test
     void a_contradictory_assumption_is_no_proof() {
         Report report = Refutations.verified(contradictory());

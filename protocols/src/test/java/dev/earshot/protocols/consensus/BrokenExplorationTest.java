@@ -7,6 +7,7 @@ import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,12 +68,14 @@ class BrokenExplorationTest {
         assertBreaks(Protocol.of(() -> new BrokenSimplifiedCoordUniformVoting<Integer>(flaw)), n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"KEEP_THE_VALUE, 3, 3"})
     void chandra_toueg(BrokenChandraToueg.Flaw flaw, int n, int rounds) {
         assertBreaks(Protocol.of(() -> new BrokenChandraToueg<Integer>(flaw)), n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"VOTE_FOR_ANY, 3, 3", "HALF_THRICE, 2, 3"})
     void new_algorithm(BrokenNewAlgorithm.Flaw flaw, int n, int rounds) {
@@ -85,6 +88,7 @@ class BrokenExplorationTest {
         assertBreaks(Protocol.of(() -> new BrokenBenOr(flaw)), n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"HALF_TWICE, 2, 8", "KEEP_THE_VALUE, 2, 12"})
     void last_voting(BrokenLastVoting.Flaw flaw, int n, int rounds) {

@@ -31,12 +31,14 @@ class CatalogueMutantsTest {
         one_third_rule(flaw, n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"KEEP_THE_VOTE, 2, 6", "DECIDE_ON_ANY_VOTE, 2, 4"})
     void uniform_voting(BrokenUniformVoting.Flaw flaw, int n, int rounds) {
         refuted(Protocol.of(() -> new BrokenUniformVoting<Integer>(flaw)), n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"DECIDE_ON_ANY_VOTE, 2, 6"})
     void coord_uniform_voting(BrokenCoordUniformVoting.Flaw flaw, int n, int rounds) {
@@ -50,6 +52,7 @@ class CatalogueMutantsTest {
         coord_uniform_voting(flaw, n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"DECIDE_ON_ANY_VOTE, 2, 4"})
     void simplified_coord_uniform_voting(BrokenSimplifiedCoordUniformVoting.Flaw flaw, int n, int rounds) {
@@ -90,6 +93,7 @@ class CatalogueMutantsTest {
         refuted(Protocol.of(() -> new BrokenNewAlgorithm<Integer>(flaw)), n, rounds);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"ADOPT_ON_TWO_VOTES, 3, 4"})
     void ben_or(BrokenBenOr.Flaw flaw, int n, int rounds) {

@@ -91,6 +91,7 @@ class CoordUniformVotingTest {
         Checks.invariantsAreInductive(protocol, n);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(Flaw.class)
     void a_flaw_breaks_agreement_or_irrevocability(Flaw flaw) {

@@ -172,6 +172,7 @@ class LastVotingTest {
      * Of two equally recent values a run takes that of the lower process. If ties were free, the last three flaws would
      * show with two processes already.
      */
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({
         "IGNORE_TIMESTAMPS, 3",

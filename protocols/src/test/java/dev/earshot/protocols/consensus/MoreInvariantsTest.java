@@ -62,6 +62,7 @@ class MoreInvariantsTest {
                 .isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void the_new_algorithm_is_proved_with_more_invariants() {
         assertThat(open(Protocol.of(NewAlgorithm<Integer>::new, MoreInvariantsTest::newAlgorithm)))

@@ -91,6 +91,7 @@ class NewAlgorithmTest {
         Checks.invariantsAreInductive(protocol, n);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(Flaw.class)
     void a_flaw_breaks_agreement_or_irrevocability(Flaw flaw) {

@@ -8,6 +8,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ class MutationTest {
     /** One in so many, of algorithms whose mutants are decided quickly. */
     private static final int ONE_IN = 6;
 
+    @Tag("medium")
     @ParameterizedTest
     @ValueSource(strings = {"UniformVoting", "FloodMin"})
     void of_a_sample_of_mutants_only_those_with_a_reason_are_proved(String name) {

@@ -33,6 +33,7 @@ class RecoveryTest {
         return Catalog.find(name).orElseThrow().load(CrashingRun.N, Map.of());
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("names")
     void a_crash_at_any_write_leaves_a_run_of_lock_step(String name) {
@@ -55,6 +56,7 @@ class RecoveryTest {
         assertThat(recoveries).isGreaterThanOrEqualTo(CrashingRun.N);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("kinds")
     void after_many_crashes_all_decide_as_in_lock_step(String name) {

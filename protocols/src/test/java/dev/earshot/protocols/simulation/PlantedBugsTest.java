@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class PlantedBugsTest {
     private static final PlantedMembers MEMBERS = new PlantedMembers();
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource
     void a_bug_is_caught_without_the_assertions_of_the_member(Plant plant) throws ReflectiveOperationException {

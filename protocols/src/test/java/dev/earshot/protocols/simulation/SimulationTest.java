@@ -37,8 +37,9 @@ class SimulationTest {
         return scenario.faults().contains(fault) && scenario.faults().size() <= 4;
     }
 
+    @Tag("medium")
     @Test
-    void the_seeds_of_each_build_pass_and_reach_every_fault_and_rare_path() {
+    void the_first_seeds_pass_and_reach_every_fault_and_rare_path() {
         Coverage coverage = new Coverage();
 
         run(LongStream.range(0, SEEDS), coverage);

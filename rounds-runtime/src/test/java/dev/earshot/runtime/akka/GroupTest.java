@@ -46,6 +46,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -462,6 +463,7 @@ class GroupTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void the_initial_cut_of_code_that_throws_there_is_told_to_whoever_proposes() {
         try (Group<Integer, Integer> group =
@@ -766,6 +768,7 @@ class GroupTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_group_can_be_stopped_from_its_own_thread_and_from_several_at_once() {
         for (int i = 0; i < 20; i++) {

@@ -28,6 +28,7 @@ class OverloadTest {
         assertThat(decided(MemberActor.TIMERS, 400)).isGreaterThan(INSTANCES * 3 / 4);
     }
 
+    @Tag("medium")
     @Test
     void none_would_if_a_tick_handled_all_timers() {
         assertThat(decided(Integer.MAX_VALUE, 20)).isZero();

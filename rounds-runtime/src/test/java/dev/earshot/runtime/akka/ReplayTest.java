@@ -153,6 +153,7 @@ class ReplayTest {
         same(ONE_THIRD_RULE, schedule(ONE_THIRD_RULE, List.of(2, 1)));
     }
 
+    @Tag("medium")
     @Test
     void random_runs_have_the_states_of_lock_step() throws InterruptedException {
         assertRandomRuns(12);
@@ -235,6 +236,7 @@ class ReplayTest {
                         + " round; replay the run in lock-step");
     }
 
+    @Tag("medium")
     @Test
     void where_an_algorithm_waits_processes_that_send_nothing_are_heard_of_as_the_schedule_says()
             throws InterruptedException {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ class MatrixReaderTest {
         assertThat(Saved.matrix(folder, "0,0.4¶161,0", "ms", 2).summary()).isEqualTo("2 × 2, one way, 0.4 to 161 ms");
     }
 
+    @Tag("medium")
     @Test
     void every_mix_of_layouts_gives_the_same_delays() {
         for (int seed = 0; seed < 400; seed++) {

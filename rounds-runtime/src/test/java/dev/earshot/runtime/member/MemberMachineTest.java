@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members in virtual time: one thread, batches in a queue, ticks when nothing else happens. */
@@ -320,6 +321,7 @@ class MemberMachineTest {
         assertThat(members.get(0).held()).isZero();
     }
 
+    @Tag("medium")
     @Test
     void messages_that_are_lost_repeated_and_delayed_change_nothing_but_when_it_decides() {
         faults.loss(0.3).repetition(0.3).delay(Delay.uniform(Duration.ZERO, Duration.ofMillis(12)));

@@ -259,6 +259,7 @@ class MemberTest {
         assertThat(get(members.get(2).propose(2 + 64, "late"))).startsWith("new");
     }
 
+    @Tag("medium")
     @Test
     void a_disk_that_fails_at_any_write_stops_the_member_and_loses_nothing_that_was_told() throws Exception {
         file("");
@@ -340,6 +341,7 @@ class MemberTest {
         assertThat(get(members.get(0).propose(groups - 1, 1, "other"))).isEqualTo("g" + (groups - 1));
     }
 
+    @Tag("medium")
     @Test
     void large_values_are_spread_over_frames_and_too_large_ones_refused() throws Exception {
         file("journal = none");
@@ -526,6 +528,7 @@ class MemberTest {
         assertThatThrownBy(() -> get(members.get(0).propose(1, "other"))).isInstanceOf(NoResultException.class);
     }
 
+    @Tag("medium")
     @Test
     void strangers_who_say_nothing_are_hung_up_on_and_keep_no_member_out() throws Exception {
         file(2, "tls {}");

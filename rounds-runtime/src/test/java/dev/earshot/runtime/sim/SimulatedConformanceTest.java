@@ -34,6 +34,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The crown test once more, for whole simulations under networks in which anything goes wrong and every policy. */
@@ -162,6 +163,7 @@ class SimulatedConformanceTest {
         decided += episode.isOver() ? 1 : 0;
     }
 
+    @Tag("medium")
     @Test
     void simulated_runs_of_a_safe_always_algorithm_conform_and_keep_its_claims() {
         run(Protocol.of(() -> new ToyOneThirdRule<Integer>()), random -> random.nextInt(3), false);

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Where each message takes 5 ms, a run takes what it must. */
@@ -136,6 +137,7 @@ class SimulationTest {
         assertThat(episodes).allMatch(Episode::isOver);
     }
 
+    @Tag("medium")
     @Test
     void rounds_that_follow_each_other_without_end_at_one_moment_are_refused() {
         RoundPolicy hasty = timeout(1000).withClosing(Closing.first(2));

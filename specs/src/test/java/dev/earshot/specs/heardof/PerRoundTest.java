@@ -144,6 +144,7 @@ class PerRoundTest {
         return in;
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("cases")
     void a_predicate_agrees_with_its_definition_on_every_assignment_of_up_to_three(Case it) {

@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class ItfTest {
                 """);
     }
 
+    @Tag("medium")
     @Test
     void traces_of_every_kind_of_algorithm_come_back_as_they_were() {
         assertRoundTrip(failure(Protocol.of(() -> new ToyOneThirdRule<Integer>(3, 3)), 5));

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +78,7 @@ class TraceLimitsTest {
         return text.replace("[\"p0\",true]", "[\"p0\"," + "[".repeat(depth) + "]".repeat(depth) + "]");
     }
 
+    @Tag("medium")
     @Test
     void the_values_in_memory_together_are_limited() {
         assertThatThrownBy(() -> ItfFile.parse("t.json", "[" + "0,".repeat(JsonReader.MAX_VALUES) + "0]"))

@@ -14,6 +14,7 @@ import java.util.List;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -82,6 +83,7 @@ class CodeIdentityTest {
         assertThat(compiled("two", "2")).isNotEqualTo(one);
     }
 
+    @Tag("medium")
     @Test
     void a_class_that_only_a_type_names_belongs_to_the_identity() throws IOException, ClassNotFoundException {
         List<String> namings = List.of(

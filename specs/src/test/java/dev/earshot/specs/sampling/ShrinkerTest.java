@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
@@ -54,6 +55,7 @@ class ShrinkerTest {
         assertWithin(broken, shrunk);
     }
 
+    @Tag("medium")
     @Test
     void a_crash_is_kept_for_ever_after() {
         Protocol<ToyFloodMin> broken = Protocol.of(() -> new ToyFloodMin(2, 1));
@@ -66,6 +68,7 @@ class ShrinkerTest {
         assertWithin(broken, shrunk);
     }
 
+    @Tag("medium")
     @Test
     void coordinators_and_coins_shrink_along() {
         Protocol<ToyLastVoting<Integer>> coordinated = Protocol.of(() -> new ToyLastVoting<Integer>(true));

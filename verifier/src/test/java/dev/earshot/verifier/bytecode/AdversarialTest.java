@@ -69,6 +69,7 @@ class AdversarialTest {
         return Reader.create().read(protocol).refusals();
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("read")
     void what_is_read_is_what_the_virtual_machine_does(Protocol<?> protocol) {
@@ -89,6 +90,7 @@ class AdversarialTest {
         Validator.validate(protocol, reading.orElseThrow(), SEED, cases);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("read")
     void a_run_refutes_what_a_hasty_reader_would_prove(Protocol<?> protocol) {

@@ -52,6 +52,7 @@ class CompilersTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void the_javac_of_this_jdk_gives_the_text_of_the_build() {
         assertReadAlike(Compilers.javac(sources(NAMES.toArray(String[]::new)), folder));

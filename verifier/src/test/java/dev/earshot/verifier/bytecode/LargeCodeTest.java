@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,11 +78,13 @@ class LargeCodeTest {
         Validator.validate(protocol, system, 5, 10);
     }
 
+    @Tag("medium")
     @Test
     void many_guards_one_after_the_other_stay_linear() {
         assertLinear("if (a == # || b > # && c < size) { c = c + 1; } else if (a != b) { b = #; }", 20);
     }
 
+    @Tag("medium")
     @Test
     void many_early_returns_stay_linear() {
         assertLinear("if (a == # || b == # + c && size > #) { c = #; return; }", 20);

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -213,6 +214,7 @@ class PartsTest {
                 }));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("misread")
     void a_wrong_meaning_is_found_by_the_validation(Misread it) {

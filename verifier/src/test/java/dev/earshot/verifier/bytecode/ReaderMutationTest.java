@@ -65,6 +65,7 @@ class ReaderMutationTest {
         Validator.validate(right.protocol(), right.reading().read().orElseThrow(), SEED, FEW);
     }
 
+    @Tag("medium")
     @Test
     void readers_with_one_wrong_meaning_are_found_by_the_validation() {
         Map<String, ReaderMutants.Mutant> all = ReaderMutants.all();

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a refusal advises exists, and can be read. */
@@ -156,6 +157,7 @@ class RefusalAdviceTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void who_follows_the_advice_on_ordering_records_is_not_refused() {
         String why = " compares a Vote; only numbers, enums and values have an order here: ";

@@ -144,6 +144,7 @@ class SampledRunsTest {
                 "no run was found");
     }
 
+    @Tag("medium")
     @Test
     void a_threshold_that_is_wrong_from_seven_processes_on_is_refuted_with_seven() {
         Protocol<Lax> protocol = Protocol.of(() -> new Lax(7), AGREEMENT);
@@ -166,6 +167,7 @@ class SampledRunsTest {
         assertThat(found(protocol, "agreement")).isEqualTo(run);
     }
 
+    @Tag("medium")
     @Test
     void a_parameter_is_taken_to_the_edge_of_its_constraint_and_that_many_lie() {
         Protocol<Credulous> protocol = Protocol.of(() -> new Credulous(0), spec -> {
@@ -194,6 +196,7 @@ class SampledRunsTest {
         assertThat(run.violation()).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void an_init_that_throws_for_a_negative_input_is_a_run_without_rounds() {
         Trace run = found(Protocol.of(Counter::new), Obligations.DEFINEDNESS);

@@ -13,6 +13,7 @@ import dev.earshot.verifier.junit.Earshot;
 import dev.earshot.verifier.junit.Verification;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StructureReaderTest {
@@ -62,6 +63,7 @@ class StructureReaderTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void coordinators_that_no_round_asks_for_are_not_written_into_runs() {
         Protocol<Counting> protocol = Protocol.of(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -143,6 +144,7 @@ class AdversaryTest {
                 .map(AdversaryTest::adversary);
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("impurities")
     void nothing_holds_of_code_that_is_not_seen_to_do_the_same_again(String name, Protocol<?> protocol) {

@@ -32,6 +32,7 @@ import dev.earshot.verifier.explore.search.Searches;
 import dev.earshot.verifier.independence.CodeFacts;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs in which messages arrive altered. */
@@ -292,6 +293,7 @@ class AlteredTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void the_verifier_does_not_take_a_few_lies_for_all() {
         Report report = ToyBudget.verifier(1).verify(Protocol.of(Fooled::new, spec -> {

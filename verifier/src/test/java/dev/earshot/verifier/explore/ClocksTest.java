@@ -23,11 +23,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ClocksTest {
     private final Protocol<ToyLastVoting<Integer>> lastVoting = Protocol.of(() -> new ToyLastVoting<Integer>());
 
+    @Tag("medium")
     @Test
     void last_voting_is_explored_over_all_rounds() {
         Exploration exploration = Explorer.explore(lastVoting, ExplorationOptions.of(3));

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ContinuationsTest {
@@ -133,6 +134,7 @@ class ContinuationsTest {
         assertThat(found.trace().schedule().rounds().get(1).altered()).isNotEmpty();
     }
 
+    @Tag("medium")
     @Test
     void beyond_the_budget_a_sampled_run_is_not_called_the_shortest() {
         var protocol = Protocol.of(() -> new ToyLastVoting<Integer>(true));

@@ -12,6 +12,7 @@ import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,6 +31,7 @@ class CounterexampleTest {
                 Arguments.of("ignore timestamps", Protocol.of(() -> new ToyLastVoting<Integer>(true)), 3, 8));
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("broken")
     void a_broken_variant_is_refuted_at_its_least_n_in_the_fewest_rounds(

@@ -7,6 +7,7 @@ import dev.earshot.specs.toy.ToyOneThirdRule;
 import dev.earshot.verifier.explore.answer.Counts;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,6 +33,7 @@ class CountsTest {
         assertThat(tally.orbits()).isEqualTo(orbits);
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @CsvSource({"2, 2", "3, 4", "4, 6", "5, 9", "6, 12", "7, 16"})
     void as_many_pairs_of_thresholds_are_safe_as_published(int n, int safe) {

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -57,12 +58,14 @@ class HearingTest {
                 PerRound.complete());
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("named")
     void a_named_predicate_is_listed_exactly(RoundPredicate<ToyOneThirdRule<Integer>> predicate) {
         assertListed(new Assumption<>(predicate.name(), predicate.claim(), Optional.of(predicate), here()));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("named")
     void a_condition_without_a_name_is_listed_exactly(RoundPredicate<ToyOneThirdRule<Integer>> predicate) {

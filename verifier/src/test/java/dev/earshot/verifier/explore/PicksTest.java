@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -341,6 +342,7 @@ class PicksTest {
         assertThat(depths(search(protocol, three()))).isEqualTo(ofReference(protocol));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("unlike")
     void code_that_only_looks_alike_keeps_the_verdicts_of_the_reference(Protocol<?> protocol) {

@@ -70,6 +70,7 @@ class RandomCoordinatorsTest {
     @TempDir
     Path folder;
 
+    @Tag("medium")
     @Test
     void some_protocols_have_the_verdicts_of_the_reference() throws Exception {
         compare(0, 8);

@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -167,6 +168,7 @@ class SeveralCoordinatorsTest {
     }
 
     /** The reference explores each list of coordinators by itself. */
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("handovers")
     void states_and_verdicts_are_those_of_all_lists_of_coordinators(

@@ -15,6 +15,7 @@ import dev.earshot.verifier.explore.answer.StateGraph;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class StateGraphTest {
@@ -29,6 +30,7 @@ class StateGraphTest {
         return graph.edges().stream().mapToInt(List::size).sum();
     }
 
+    @Tag("medium")
     @Test
     void states_and_transitions_are_those_that_exploring_counts() {
         StateGraph plain = graph(ONE_THIRD_RULE, ExplorationOptions.of(4).withoutRenaming());

@@ -14,6 +14,7 @@ import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -30,6 +31,7 @@ class TerminationTest {
                 Arguments.of("last voting", Protocol.of(() -> new ToyLastVoting<Integer>()), ExplorationOptions.of(2)));
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("right")
     void good_phases_lead_to_the_goal_from_every_reachable_state(

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,6 +60,7 @@ class EarshotTest {
         return Earshot.obligations(Decree.class);
     }
 
+    @Tag("medium")
     @TestFactory
     Stream<DynamicTest> a_negative_test_names_what_must_fail() {
         return Earshot.obligations(
@@ -159,6 +161,7 @@ class EarshotTest {
                 .isEqualTo(URI.create("file:" + source.toAbsolutePath() + "?line=12"));
     }
 
+    @Tag("medium")
     @Test
     void a_failed_test_names_the_file_of_the_run_that_it_shows() throws IOException {
         Protocol<Decree> protocol = Protocol.of(() -> new Decree(true));

@@ -13,6 +13,7 @@ import dev.earshot.verifier.ToyBudget;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DerivedConstantsTest {
@@ -159,6 +160,7 @@ class DerivedConstantsTest {
         });
     }
 
+    @Tag("medium")
     @Test
     void a_record_or_an_option_that_is_computed_from_a_parameter_is_read_for_all_its_values() {
         assertThat(exitCode(() -> new Composed(1), 3)).isZero();

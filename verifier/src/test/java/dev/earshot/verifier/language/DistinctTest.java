@@ -240,6 +240,7 @@ class DistinctTest {
         assertThat(verdicts(Protocol.of(() -> new Greatest(2)))).contains("PROVED for all n with: k is positive k");
     }
 
+    @Tag("medium")
     @Test
     void values_that_are_the_same_at_all_or_are_computed_are_counted_too() {
         Protocol<Few> protocol = Protocol.of(() -> new Few(1), spec -> {
@@ -290,6 +291,7 @@ class DistinctTest {
                 .toList();
     }
 
+    @Tag("medium")
     @Test
     void as_many_values_are_decided_as_there_are_coordinators() {
         assertThat(verdicts(Protocol.of(() -> new Few(1)))).contains("PROVED for all n one");
@@ -297,6 +299,7 @@ class DistinctTest {
         assertThat(verdicts(Protocol.of(() -> new Few(3)))).contains("REFUTED n=3 two", "PROVED for all n three");
     }
 
+    @Tag("medium")
     @Test
     void how_many_values_are_decided_can_be_a_parameter() {
         assertThat(verdicts(Protocol.of(() -> new Bounded(2))))

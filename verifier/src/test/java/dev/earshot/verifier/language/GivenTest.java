@@ -21,6 +21,7 @@ import dev.earshot.verifier.explore.answer.Induction;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.HashSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is given of the initial states is assumed by proofs, and so by whatever begins runs. */
@@ -118,6 +119,7 @@ class GivenTest {
                         assertThat(claim.diagnosis().orElseThrow().lines()).anyMatch(line -> line.contains("x=0")));
     }
 
+    @Tag("medium")
     @Test
     void where_no_inputs_that_are_tried_are_as_given_a_note_says_so_of_each_group() {
         Protocol<Trusting> years = given(spec -> spec.given("inputs are years", g -> g.forAll(p -> p.x >= 1900)));

@@ -13,6 +13,7 @@ import dev.earshot.verifier.explore.ReferenceExplorer.Keeps;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -42,6 +43,7 @@ class LiarsTest {
                 under(ValueFaults.atMostLiars(p -> 1), false));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("protocols")
     void who_lies_is_no_longer_alive(Protocol<Echo> protocol) {

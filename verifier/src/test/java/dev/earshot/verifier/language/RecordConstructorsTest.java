@@ -10,6 +10,7 @@ import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
 import java.util.Locale;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Records whose constructors change or reject their arguments. */
@@ -108,6 +109,7 @@ class RecordConstructorsTest {
         return ToyBudget.verifier(200).verify(protocol);
     }
 
+    @Tag("medium")
     @Test
     void what_a_constructor_ensures_is_proved_wherever_the_record_is_kept() {
         Report report = verified(Protocol.of(Nested::new, spec -> {

@@ -12,6 +12,7 @@ import dev.earshot.specs.slots.Slots;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SlotsTest {
@@ -78,6 +79,7 @@ class SlotsTest {
                 2);
     }
 
+    @Tag("medium")
     @Test
     void an_index_beyond_the_slots_is_refuted_by_a_run() {
         Protocol<Overfull> overfull = Protocol.of(

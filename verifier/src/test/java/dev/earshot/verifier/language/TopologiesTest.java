@@ -17,6 +17,7 @@ import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TopologiesTest {
@@ -102,6 +103,7 @@ class TopologiesTest {
         return ToyBudget.verifier(20).verify(both).claims().get(0).verdict().strength();
     }
 
+    @Tag("medium")
     @Test
     void networks_that_contradict_each_other_in_every_group_allowed_are_vacuous() {
         assertThat(List.of(
@@ -112,6 +114,7 @@ class TopologiesTest {
                 .containsOnly("VACUOUS");
     }
 
+    @Tag("medium")
     @Test
     void networks_that_agree_among_two_are_not_vacuous() {
         assertThat(together(2, Topology.ring(), Topology.withinOneWayRing())).isEqualTo("UNKNOWN");

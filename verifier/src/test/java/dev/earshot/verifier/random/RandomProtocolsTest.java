@@ -26,6 +26,7 @@ class RandomProtocolsTest {
     @TempDir
     Path folder;
 
+    @Tag("medium")
     @Test
     void the_engines_agree_on_protocols_over_all_types() throws Exception {
         assertAgreement(Subject::typed, 0, 8);
@@ -130,6 +131,7 @@ class RandomProtocolsTest {
         assertCaught(faulty, "proved, and false in a run");
     }
 
+    @Tag("medium")
     @Test
     void an_explorer_that_forgets_message_loss_is_caught() throws Exception {
         Engines faulty = new Engines() {

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -219,18 +220,21 @@ class CounterexamplesKeptTest {
                         : Terms.apply(function, arguments));
     }
 
+    @Tag("medium")
     @Test
     void the_clauses_of_a_false_leaf_do_not_contradict_each_other() {
         assertThat(missed((trial, tasks) -> trial.isSatisfiable(tasks, UnaryOperator.identity())))
                 .isZero();
     }
 
+    @Tag("medium")
     @Test
     void witnesses_that_depend_on_nothing_are_caught() {
         assertThat(missed((trial, tasks) -> trial.isSatisfiable(tasks, CounterexamplesKeptTest::confused)))
                 .isPositive();
     }
 
+    @Tag("medium")
     @Test
     void what_is_false_is_not_proved_and_much_of_what_is_true_is() {
         int proved = 0;

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every format tells the cause of a failure first, and briefly what follows from it. */
@@ -39,6 +40,7 @@ class CausesTest {
         assertThat(Reports.of(List.of(Samples.holding())).failures()).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void every_claim_that_does_not_hold_is_a_cause_or_follows_from_one_and_no_format_passes() {
         for (int seed = 0; seed < 150; seed++) {

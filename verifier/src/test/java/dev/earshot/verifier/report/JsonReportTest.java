@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class JsonReportTest {
@@ -18,6 +19,7 @@ class JsonReportTest {
         return Schemas.tree(Reports.of(List.of(reports)).render(Format.JSON));
     }
 
+    @Tag("medium")
     @Test
     void every_report_is_as_the_schema_says() {
         JsonNode all =

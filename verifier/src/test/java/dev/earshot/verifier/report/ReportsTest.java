@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ class ReportsTest {
                 .hasMessage("no report to write: nothing was verified");
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @EnumSource(Format.class)
     void a_file_is_written_whole_in_folders_made_for_it(Format format) throws IOException {

@@ -85,6 +85,7 @@ class RoutineInvariantsTest {
                 arguments(Counters.Credits.class, List.of("-phase + 10 <= credits")));
     }
 
+    @Tag("medium")
     @ParameterizedTest
     @MethodSource("simpleCounters")
     void the_bounds_that_close_all_overflows_are_found_and_no_others(Class<?> type, List<String> bounds) {
@@ -220,6 +221,7 @@ class RoutineInvariantsTest {
                 "upper " + bound, cell, List.of(Terms.le(cell.term(), bound)), Set.of(), List.of(), "", " <= " + bound);
     }
 
+    @Tag("medium")
     @Test
     void a_false_claim_is_still_refuted_beside_a_bound_with_large_constants() {
         Report report = ToyBudget.verifier()

@@ -25,6 +25,7 @@ import dev.earshot.verifier.scope.Toys.PutsOutAmongThree;
 import dev.earshot.verifier.scope.Toys.SendsAmongThree;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Proofs use no premise that a run need not meet, and runs refute only within the premises. */
@@ -33,6 +34,7 @@ class PremisesTest {
         spec.assume("all hear of three", g -> g.forAll(p -> g.heardCount(p) >= 3));
     }
 
+    @Tag("medium")
     @Test
     void send_and_output_are_not_defined_by_an_assumption_that_their_group_cannot_meet() {
         assertUndefined(Protocol.of(() -> new SendsAmongThree(0), PremisesTest::threeAreHeard));
@@ -136,6 +138,7 @@ class PremisesTest {
         assertThat(protocol.spec().synchrony()).isEqualTo(Spec.Synchrony.WAITING);
     }
 
+    @Tag("medium")
     @Test
     void no_waiting_makes_the_messages_unaltered() {
         Verdict verdict =

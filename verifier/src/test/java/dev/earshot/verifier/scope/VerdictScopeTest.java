@@ -20,6 +20,7 @@ import dev.earshot.verifier.scope.Toys.Echo;
 import dev.earshot.verifier.scope.Toys.LastIsQuiet;
 import dev.earshot.verifier.scope.Toys.Least;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A verdict names all that it rests on. */
@@ -87,6 +88,7 @@ class VerdictScopeTest {
         assertThat(claim(report, "two differ").holdsIf()).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void the_first_liars_stand_for_any_where_positions_only_say_who_lies() {
         Report report = verified(Protocol.of(() -> new Echo(0), VerdictScopeTest::firstLie));
@@ -95,6 +97,7 @@ class VerdictScopeTest {
         assertThat(claim(report, STAYS).holdsIf()).isEqualTo("only-first-lie(f)");
     }
 
+    @Tag("medium")
     @Test
     void they_do_not_in_code_that_uses_positions() {
         Report report = verified(Protocol.of(() -> new LastIsQuiet(0), VerdictScopeTest::firstLie));
@@ -114,6 +117,7 @@ class VerdictScopeTest {
                 .then("all are still raised", g -> g.forAll(p -> p.raised));
     }
 
+    @Tag("medium")
     @Test
     void the_first_liars_of_a_good_round_are_named_for_its_termination_alone() {
         Report apart = verified(Protocol.of(() -> new LastIsQuiet(0), VerdictScopeTest::firstLieInGoodRounds));

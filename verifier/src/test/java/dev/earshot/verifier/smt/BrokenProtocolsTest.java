@@ -69,6 +69,7 @@ class BrokenProtocolsTest {
             3,
             7);
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("broken")
     void the_core_obligations_fail_first_at_the_known_n_and_are_never_proved(Toy toy, int smallest, int n, int rounds) {

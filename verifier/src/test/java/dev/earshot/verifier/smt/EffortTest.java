@@ -26,6 +26,7 @@ class EffortTest {
     /** About how many kilobytes a context keeps that nobody closes. */
     private static final long OF_AN_OPEN_CONTEXT = 16_000;
 
+    @Tag("medium")
     @Test
     void the_same_proof_takes_the_same_effort_whatever_threads_and_the_garbage_collector_do() throws Exception {
         assertSameEffort(new UniformVoting("UniformVoting", true, false), 7);
@@ -79,6 +80,7 @@ class EffortTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void obligations_leave_no_memory_behind() throws IOException {
         assertThat(growth(15, 40)).as("kilobytes").isLessThan(40 * OF_AN_OPEN_CONTEXT / 4);

@@ -62,6 +62,7 @@ class ProverTest {
         }
     }
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("quick")
     void what_is_proved_has_no_counterexample_of_two_processes(Toy toy, int count, long effort) {

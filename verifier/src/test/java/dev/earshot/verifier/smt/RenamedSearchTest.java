@@ -99,6 +99,7 @@ class RenamedSearchTest {
         assertThat(renamed.effort()).isLessThan(finite.refute(valid, 3, UNITS).effort());
     }
 
+    @Tag("medium")
     @Test
     void both_searches_agree_on_random_sequents() {
         assertAgreement(60);

@@ -46,6 +46,7 @@ class SoundnessTest {
     private final Var p = Var.fresh("p", Sort.PID);
     private final Function flag = Function.of("flag", List.of(Sort.PID), Sort.BOOL, Role.STATE);
 
+    @Tag("medium")
     @ParameterizedTest(name = "{0}")
     @MethodSource("dev.earshot.verifier.smt.ProverTest#quick")
     void false_does_not_follow_from_the_premises(Toy toy, int count, long effort) {

@@ -26,6 +26,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -160,6 +161,7 @@ class ProofStoreTest {
                 .containsExactly(false);
     }
 
+    @Tag("medium")
     @Test
     void a_damaged_file_counts_as_missing_and_is_replaced() throws IOException {
         verify(STAYS);
@@ -280,6 +282,7 @@ class ProofStoreTest {
         });
     }
 
+    @Tag("medium")
     @Test
     void nothing_is_proved_from_an_invariant_of_which_proofs_are_kept_and_that_a_run_breaks() {
         Protocol<Greedy> protocol = Protocol.of(Greedy::new, spec -> {

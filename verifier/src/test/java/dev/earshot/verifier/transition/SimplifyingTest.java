@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every simplification of relations and claims keeps the value of random terms with shadowed variables. */
@@ -62,6 +63,7 @@ class SimplifyingTest {
                 && known.contains(Terms.apply(Shadowed.DECIDED, apply.argument(0)));
     }
 
+    @Tag("medium")
     @Test
     void tidying_keeps_values() {
         Outcome outcome = outcome(Tidy.terms());
@@ -78,6 +80,7 @@ class SimplifyingTest {
         assertThat(outcome.changed()).isGreaterThan(SEEDS / 20);
     }
 
+    @Tag("medium")
     @Test
     void what_is_found_by_trying_atoms_holds() {
         int found = 0;

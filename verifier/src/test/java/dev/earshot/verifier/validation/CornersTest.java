@@ -18,6 +18,7 @@ import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CornersTest {
@@ -39,6 +40,7 @@ class CornersTest {
         return Systems.with(system, Systems.relation(round, round.sends(), updates, round.defined()));
     }
 
+    @Tag("medium")
     @Test
     void no_corner_of_the_code_is_so_far_that_what_was_not_read_of_it_goes_unseen() {
         Reading reading = Reader.create().read(CORNERS);
@@ -92,6 +94,7 @@ class CornersTest {
                 .hasMessageContaining("\"few are far\"");
     }
 
+    @Tag("medium")
     @Test
     void what_was_read_rightly_is_not_objected_to_in_any_corner() {
         Reading reading = Reader.create().read(CORNERS);

@@ -96,6 +96,7 @@ class ValidatorTest {
         return unseen;
     }
 
+    @Tag("medium")
     @Test
     void one_changed_operator_in_what_was_read_is_seen() throws IOException {
         List<Mutant> mutants = mutants(read(RULE));
@@ -137,6 +138,7 @@ class ValidatorTest {
                 Protocol.of(ToyBenOr::new, spec -> spec.assume(ValueFaults.atMostAltered(p -> 1))));
     }
 
+    @Tag("medium")
     @Test
     void what_arrives_altered_is_compared_and_what_was_sent_taken_for_it_is_seen() {
         for (Protocol<?> protocol : altered()) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class GuardWeakeningTest {
@@ -133,6 +134,7 @@ class GuardWeakeningTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void an_edit_that_is_stricter_or_changes_a_claim_through_a_field_is_marked() {
         GuardWeakening weakening =

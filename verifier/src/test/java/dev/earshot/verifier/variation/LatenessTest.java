@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LatenessTest {
@@ -159,6 +160,7 @@ class LatenessTest {
         return late(maker, spec -> spec.invariant("it", claim)).get(0);
     }
 
+    @Tag("medium")
     @Test
     void a_late_message_is_never_ahead_of_a_sender_that_only_grows() {
         assertThat(keeping(Echoing::new, g -> g.none(p -> p.isAhead)))
@@ -199,6 +201,7 @@ class LatenessTest {
                 .containsExactly(Optional.of("no proof of \"First keeps: it\""), Optional.empty());
     }
 
+    @Tag("medium")
     @Test
     void decisions_upon_late_majorities_are_comparable_and_those_upon_halves_are_not() {
         StateClaim<Joining> comparable = g -> g.forAll(p -> g.forAll(q -> !p.decided()
@@ -340,6 +343,7 @@ class LatenessTest {
                 .rounds();
     }
 
+    @Tag("medium")
     @Test
     void growth_that_another_late_round_ends_is_not_reported() {
         assertThat(ofFalling(spec -> spec.invariant("small", g -> g.forAll(p -> p.x <= 1))))
@@ -364,6 +368,7 @@ class LatenessTest {
         assertThat(rounds.get(0).obstacle()).hasValue("\"hears\" speaks of who is heard in time");
     }
 
+    @Tag("medium")
     @Test
     void a_proof_comes_with_counted_runs_and_with_the_notes() {
         Lateness.LateRounds found = new Lateness(ToyBudget.options(20), Reader.create())
@@ -470,6 +475,7 @@ class LatenessTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void a_late_map_is_one_that_was_sent_entry_by_entry() {
         assertThat(keeping(() -> new MapEchoing(false), g -> g.none(p -> p.isAhead))

@@ -16,6 +16,7 @@ import dev.earshot.verifier.variation.Sweep.Finding;
 import dev.earshot.verifier.variation.Weakening.Weakened;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class WeakeningTest {
@@ -83,6 +84,7 @@ class WeakeningTest {
         assertThat(found.weakest()).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void what_another_assumption_implies_can_be_dropped() {
         List<Weakened> found = weakened(spec -> {
@@ -93,6 +95,7 @@ class WeakeningTest {
         assertThat(found).extracting(each -> each.without().finding()).containsExactly(Finding.PROVED, Finding.REFUTED);
     }
 
+    @Tag("medium")
     @Test
     void without_a_bound_on_altered_messages_all_may_be_altered() {
         List<Weakened> found = weakened(spec -> {
@@ -103,6 +106,7 @@ class WeakeningTest {
         assertThat(found.get(0).without().run().orElseThrow().table()).contains("altered");
     }
 
+    @Tag("medium")
     @Test
     void a_run_that_breaks_only_what_the_proof_rests_on_decides_nothing() {
         Weakened found = weakened(spec -> {
@@ -129,6 +133,7 @@ class WeakeningTest {
         assertThat(found.without().finding()).isEqualTo(Finding.UNKNOWN);
     }
 
+    @Tag("medium")
     @Test
     void assumptions_that_contradict_each_other_are_told_and_not_weakened() {
         List<Weakened> found = weakened(spec -> {
@@ -142,6 +147,7 @@ class WeakeningTest {
                         "what is assumed contradicts itself: \"possible in Second: no-split, one is deaf in Second\" is false for every n allowed; mend that first");
     }
 
+    @Tag("medium")
     @Test
     void invariants_that_contradict_each_other_are_not_blamed_on_the_assumptions() {
         List<Weakened> found = weakened(spec -> {

@@ -80,6 +80,7 @@ class HealingTest {
         await("the cluster has both", () -> pair.carrier(0).hint(1).equals("up"));
     }
 
+    @Tag("medium")
     @Test
     void a_partition_in_one_direction_heals_and_leaves_no_connection_behind() throws IOException {
         prepare(false);

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -109,6 +110,7 @@ class ExperimentReportTest {
                 .contains(">loss=0.1, crash=p0<");
     }
 
+    @Tag("medium")
     @Test
     void a_page_of_ten_thousand_runs_is_as_small_as_one_of_ten() throws Exception {
         String text = "protocol: ToyOneThirdRule\nn: 3\nloss: [0, 0.1]\ntimeout: 10ms\nrepetitions: ";
@@ -161,6 +163,7 @@ class ExperimentReportTest {
         return text.split(java.util.regex.Pattern.quote(part), -1).length - 1;
     }
 
+    @Tag("medium")
     @Test
     void a_slower_network_is_a_regression_and_the_same_one_is_none() throws Exception {
         String text = "protocol: ToyLastVoting\nn: [3, 5]\ndelay: uniform(4ms, 6ms)\ntimeout: 50ms\nrepetitions: 30\n";
@@ -184,6 +187,7 @@ class ExperimentReportTest {
                         + " cannot be read; give two folders that earshot experiment --out has filled");
     }
 
+    @Tag("medium")
     @Test
     void akka_decides_in_the_time_that_the_simulation_says_and_a_little_more() throws Exception {
         Summary summary = written(

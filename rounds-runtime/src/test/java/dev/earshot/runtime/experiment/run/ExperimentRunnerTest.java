@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -287,6 +288,7 @@ class ExperimentRunnerTest {
         assertThat(setting.proportion(Metric.COMPLETE, Metric.ROUNDS_SEEN)).isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void a_column_has_a_name_of_its_own_and_a_tail_has_enough_values() throws Exception {
         List<Run> few = run("protocol: ToyLastVoting\ninstances: 99\nrepetitions: 99\n", folder.resolve("few"), 1);
@@ -302,6 +304,7 @@ class ExperimentRunnerTest {
                 .isEmpty();
     }
 
+    @Tag("medium")
     @Test
     void settings_on_akka_take_turns_in_a_drawn_order_after_a_warm_up_that_is_not_measured() throws Exception {
         Experiment experiment = Toys.read("protocol: ToyOneThirdRule\nn: 3\ndelay: none\ntimeout: [1s, 2s, 3s]\n"
@@ -401,6 +404,7 @@ class ExperimentRunnerTest {
         assertThat(again.brokenAssumption()).isPresent();
     }
 
+    @Tag("medium")
     @Test
     void an_instance_in_which_code_throws_is_refuted_with_its_run_on_either_engine() throws Exception {
         for (String engine : List.of("simulated", "akka")) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ class OriginsTest {
         }
     }
 
+    @Tag("medium")
     @Test
     void runs_on_akka_go_on_while_all_they_come_from_is_the_same() throws Exception {
         run(1);
@@ -113,6 +115,7 @@ class OriginsTest {
         assertThat(run(2)).hasSize(2);
     }
 
+    @Tag("medium")
     @Test
     void runs_are_not_shown_or_mixed_with_others_once_what_they_come_from_was_changed() throws Exception {
         run(1);
@@ -146,6 +149,7 @@ class OriginsTest {
         assertThat(Origin.of(Toys.read("protocol: ToyOneThirdRule\n"))).doesNotContain("cores");
     }
 
+    @Tag("medium")
     @Test
     void runs_of_another_earshot_are_those_of_other_code() throws Exception {
         run(1);
