@@ -5,6 +5,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.diagram.Diagram;
 import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.diagram.Window;
@@ -182,7 +183,7 @@ final class ProtocolPage {
         for (MatchResult verdict : verdicts) {
             page.append(Stream.of(
                             verdict.group(3),
-                            verdict.group(2),
+                            (verdict.group(2) + " " + Wording.rounds(protocol.spec(), verdict.group(3))).strip(),
                             constrained ? verdict.group(1).split(" with: ", 2)[0] : verdict.group(1),
                             ordered ? premises(verdict).replaceFirst("(; )?" + ORDERED + "$", "") : premises(verdict))
                     .map(cell -> cell.replace("|", "\\|"))

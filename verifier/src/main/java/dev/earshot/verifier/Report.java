@@ -197,7 +197,7 @@ public record Report(
     public Report {
         rounds = List.copyOf(rounds);
         refusals = List.copyOf(refusals);
-        claims = List.copyOf(claims);
+        claims = Accounting.copyOf(claims);
         notes = List.copyOf(notes);
         explored = List.copyOf(explored);
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
@@ -205,7 +205,7 @@ public record Report(
 
     /**
      * 0 everything is proved or reached, 1 a claim is refuted by an execution, 2 something is undecided or not
-     * inductive, 3 the code cannot be read, its premises contradict each other, or it claims nothing, 4 a second solver
+     * inductive, 3 the code cannot be read, its premises contradict each other, or its author claims nothing, 4 a second solver
      * contradicts a proof.
      */
     public int exitCode() {
@@ -214,14 +214,6 @@ public record Report(
                 .isPresent()) {
             return 4;
         }
-        if (claims.stream().anyMatch(claim -> claim.verdict() instanceof Verdict.Refuted)) {
-            return 1;
-        }
-        if (!refusals.isEmpty()
-                || claims.isEmpty()
-                || claims.stream().anyMatch(claim -> claim.verdict() instanceof Verdict.Vacuous)) {
-            return 3;
-        }
-        return claims.stream().allMatch(claim -> claim.verdict().isGood()) ? 0 : 2;
+        return Accounting.of(this).outcome().exitCode();
     }
 }

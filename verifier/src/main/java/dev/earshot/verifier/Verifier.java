@@ -1,8 +1,8 @@
 package dev.earshot.verifier;
 
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.Spec;
-import dev.earshot.specs.loading.Specifications;
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.bytecode.Reader;
@@ -94,16 +94,14 @@ public final class Verifier {
     /**
      * Verifies some of the protocol's claims, and the invariants that they depend on.
      *
-     * @param claims their names
+     * @param claims their names; {@code definedness} asks only that no operation fails
      * @throws IllegalArgumentException if it has no claim or termination of such a name
      * @throws Disagreement if a run among two or three processes breaks a claim that was proved
      * @throws AssertionError if Earshot contradicts itself: an error of the verifier, not of the protocol
      */
     public Report verify(Protocol<?> protocol, Set<String> claims) {
         for (String claim : claims) {
-            Spec<?> spec = protocol.spec();
-            if (spec.claims().stream().noneMatch(it -> it.name().equals(claim))
-                    && spec.terminations().stream().noneMatch(it -> it.name().equals(claim))) {
+            if (!Accounting.isDefinedness(claim) && !Account.of(protocol.spec()).has(claim)) {
                 throw new IllegalArgumentException(protocol.name() + " has no claim \"" + claim + "\"");
             }
         }
@@ -172,7 +170,7 @@ public final class Verifier {
                     List.of(),
                     "",
                     refusals,
-                    List.of(),
+                    Accounting.unread(protocol, claims),
                     List.of(),
                     Report.Validation.NONE,
                     List.of(),
@@ -201,7 +199,10 @@ public final class Verifier {
         notes.addAll(RoutineInvariants.notes(system));
         notes.addAll(compared.notes());
         notes.addAll(verdicts.notes());
-        notes.addAll(Specifications.leftOut(protocol.type()));
+        notes.addAll(Wording.replaced(protocol));
+        if (verdicts.claims().isEmpty() && claims.stream().anyMatch(Accounting::isDefinedness)) {
+            notes.add("the code has no operation that can fail, so definedness needs no proof");
+        }
         leftOut(whole, system).ifPresent(notes::add);
         Optional<SecondOpinion> opinion =
                 second.map(solver -> opinion(scheduler.workers(), solver, prover, verdicts.decided()));
@@ -214,7 +215,8 @@ public final class Verifier {
                         .toList(),
                 system.print(),
                 List.of(),
-                scheduler.isCancelled() ? unchecked(verdicts.claims()) : verdicts.claims(),
+                Accounting.claims(
+                        protocol, claims, scheduler.isCancelled() ? unchecked(verdicts.claims()) : verdicts.claims()),
                 notes,
                 compared.validation(),
                 verdicts.explored(),

@@ -3,6 +3,8 @@ package dev.earshot.verifier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.toy.ToyBenOr;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +35,24 @@ class ReportTest {
     @Test
     void a_protocol_that_claims_nothing_is_bad_input() {
         assertThat(exit()).isEqualTo(3);
+    }
+
+    @Test
+    void a_stated_claim_without_a_verdict_is_unknown_unless_it_is_deselected() {
+        Protocol<?> protocol = Protocol.of(ToyBenOr::new, spec -> {
+            spec.property("told", g -> true);
+            spec.property("forgotten", g -> true);
+        });
+        List<ClaimReport> told =
+                List.of(new ClaimReport("told", "property", HERE, PROVED, "", List.of(obligation(PROVED))));
+
+        Report whole = report(List.of(), Accounting.claims(protocol, Set.of(), told));
+
+        assertThat(whole.claims()).extracting(ClaimReport::name).containsExactly("told", "forgotten");
+        assertThat(whole.exitCode()).isEqualTo(2);
+        assertThat(report(List.of(), Accounting.claims(protocol, Set.of("told"), told))
+                        .exitCode())
+                .isZero();
     }
 
     @Test

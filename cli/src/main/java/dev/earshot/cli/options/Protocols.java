@@ -5,6 +5,7 @@ import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.specs.loading.LooseSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.launch.Launcher;
 import dev.earshot.verifier.launch.ShellWords;
@@ -113,7 +114,9 @@ public final class Protocols {
      * @throws dev.earshot.specs.ProtocolException if it breaks a rule of the model
      */
     public static Protocol<?> make(Class<?> type, Map<String, Integer> parameters) {
-        return linked(type, () -> Protocol.of(type, parameters));
+        Protocol<?> protocol = linked(type, () -> Protocol.of(type, parameters));
+        LooseSpecifications.refuse(type, protocol.spec());
+        return protocol;
     }
 
     /**

@@ -15,6 +15,7 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
@@ -232,7 +233,10 @@ public final class VerifyCommand implements Command {
         ParameterOption values = new ParameterOption(parameters);
         List<Protocol<?>> protocols = new ArrayList<>();
         types.values().forEach(type -> protocols.add(Protocols.make(type, values.forSomeGroup(type))));
-        protocols.forEach(protocol -> Stated.requireClaims(claims, "--claim", protocol));
+        List<String> stated = claims.stream()
+                .filter(claim -> !Accounting.isDefinedness(claim))
+                .toList();
+        protocols.forEach(protocol -> Stated.requireClaims(stated, "--claim", protocol));
         return protocols;
     }
 

@@ -1,7 +1,9 @@
 package dev.earshot.specs.account;
 
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Spec;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -39,9 +41,20 @@ public final class Account {
      *
      * @param why the reason for its status, as a clause; may be empty
      */
-    public record Entry(String name, Kind kind, Status status, String why) {}
+    public record Entry(String name, Kind kind, Status status, String why) {
+        /** The fields of its JSON form. */
+        public Map<String, String> data() {
+            Map<String, String> data = new LinkedHashMap<>();
+            data.put("name", name);
+            data.put("kind", kind.id());
+            data.put("status", status.id());
+            data.put("why", why);
+            return data;
+        }
+    }
 
     private final Map<String, Entry> entries = new LinkedHashMap<>();
+    private final Map<String, String> terminationOfRound = new HashMap<>();
     private Outcome rest = Outcome.HOLDS;
     private boolean needsClaims = true;
 
@@ -51,8 +64,13 @@ public final class Account {
     public static Account of(Spec<?> spec) {
         Account account = empty();
         spec.claims().forEach(claim -> account.add(claim.name(), kindOf(claim)));
-        spec.terminations().forEach(phases -> account.add(phases.name(), Kind.TERMINATION));
+        spec.terminations().forEach(account::addTermination);
         return account;
+    }
+
+    private <P> void addTermination(GoodPhases<P> phases) {
+        add(phases.name(), Kind.TERMINATION);
+        phases.links().forEach(link -> terminationOfRound.put(phases.nameOf(link), phases.name()));
     }
 
     /** An account without claims, to be filled from a report. */
@@ -108,6 +126,16 @@ public final class Account {
         }
     }
 
+    /** Records an executed run against a claim, a round of a termination, or something besides the claims. */
+    public void refute(String violated) {
+        String claim = terminationOfRound.getOrDefault(violated, violated);
+        if (has(claim)) {
+            record(claim, Status.REFUTED);
+        } else {
+            besides(Status.REFUTED);
+        }
+    }
+
     /** Records what became of something that is no claim: definedness, an assumption, a search, an instance. */
     public void besides(Status status) {
         rest = rest.and(outcomeOf(status));
@@ -128,6 +156,11 @@ public final class Account {
         return entries.values().stream()
                 .filter(entry -> entry.status() == first || List.of(more).contains(entry.status()))
                 .toList();
+    }
+
+    /** Whether the question needs a claim of the author, and there is none. */
+    public boolean claimsNothing() {
+        return needsClaims && entries(Status.DESELECTED).size() == entries.size();
     }
 
     /** The sum. Claims that are out of scope leave it undecided unless another claim was checked. */

@@ -1,10 +1,12 @@
 package dev.earshot.specs.account;
 
+import java.util.Locale;
+
 /** What became of a claim. Where several engines or runs report on one claim, the later constant wins. */
 public enum Status {
     /** Nothing has evaluated it. Every claim starts so. */
     NOT_CHECKED,
-    /** The command never checks claims of its kind, and says so. */
+    /** The command cannot decide claims of its kind, and says so. */
     OUT_OF_SCOPE,
     /** The user asked for other claims. */
     DESELECTED,
@@ -15,5 +17,10 @@ public enum Status {
     /** Its code cannot be read, or its premises contradict each other. */
     REFUSED,
     /** An executed run violates it. */
-    REFUTED
+    REFUTED;
+
+    /** The name for programs, as in {@code not_checked}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

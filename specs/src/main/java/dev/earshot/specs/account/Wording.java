@@ -1,7 +1,13 @@
 package dev.earshot.specs.account;
 
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.loading.LooseSpecifications;
+import dev.earshot.specs.loading.Specifications;
+import dev.earshot.specs.loading.UnusedSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What every command says in the same words about the claims that it checked. */
@@ -10,8 +16,44 @@ public final class Wording {
 
     /** The line for {@link Outcome#NOTHING_CLAIMED}, with the likely slip and without a line break. */
     public static String nothingClaimed(Protocol<?> protocol) {
-        return "NOTHING CLAIMED  " + protocol.name() + " has no claims, so nothing was checked; give it a static"
-                + " nested class that implements Specification";
+        return nothingClaimed(protocol.name(), slip(protocol).orElseGet(() -> advice(protocol)));
+    }
+
+    /** The same line for the protocol of this name. */
+    public static String nothingClaimed(String protocol, String advice) {
+        return "NOTHING CLAIMED  " + protocol + " has no claims, so nothing was verified; " + advice;
+    }
+
+    /** Where a protocol without claims has some that are not found, and what to do. */
+    public static Optional<String> slip(Protocol<?> protocol) {
+        return unused(protocol).slips().stream()
+                .findFirst()
+                .or(() -> LooseSpecifications.slips(protocol.type(), protocol.spec()).stream()
+                        .findFirst());
+    }
+
+    private static String advice(Protocol<?> protocol) {
+        return Specifications.all(protocol.type()).isEmpty()
+                ? "give " + protocol.type().getName() + " a nested Specification"
+                : "state an invariant, property, step, reachable state or termination in specify: premises do not count";
+    }
+
+    /** A note for each inherited specification that is overridden. */
+    public static List<String> replaced(Protocol<?> protocol) {
+        return unused(protocol).replaced().stream()
+                .map(type -> "the inherited claims of " + type.getName() + " are overridden, and not checked")
+                .toList();
+    }
+
+    private static UnusedSpecifications unused(Protocol<?> protocol) {
+        return new UnusedSpecifications(protocol.type(), protocol.rounds(), protocol.spec());
+    }
+
+    /** The claims with the rounds that they are limited to, as in {@code agreement, locked (after Vote)}. */
+    public static String names(Spec<?> spec, Collection<String> claims) {
+        return claims.stream()
+                .map(claim -> rounds(spec, claim).isEmpty() ? claim : claim + " (" + rounds(spec, claim) + ")")
+                .collect(Collectors.joining(", "));
     }
 
     /** The rounds that a claim is limited to, as in {@code after Vote} or {@code in Vote and Decide}; or empty. */

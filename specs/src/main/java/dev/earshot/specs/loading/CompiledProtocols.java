@@ -100,7 +100,10 @@ public final class CompiledProtocols {
         if (Modifier.isAbstract(type.getModifiers())) {
             return new Found(name, Kind.ABSTRACT, "it is abstract");
         }
-        if (type.getEnclosingClass() != null && !(type.isMemberClass() && Modifier.isStatic(type.getModifiers()))) {
+        // one with claims of its own is refused by whoever verifies it
+        if (type.getEnclosingClass() != null
+                && Specifications.nestedIn(type).isEmpty()
+                && !(type.isMemberClass() && Modifier.isStatic(type.getModifiers()))) {
             return new Found(
                     name,
                     Kind.NOT_STATIC,

@@ -3,8 +3,11 @@ package dev.earshot.specs.loading;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -16,19 +19,26 @@ public final class ConstantPool {
     private static final int CLASS = 7;
     private static final int FIELD = 9;
     private static final int INTERFACE_METHOD = 11;
+    private static final int NAME_AND_TYPE = 12;
     private static final int UTF8 = 1;
 
     private final String[] texts;
     private final int[] classes;
     private final Set<Integer> used = new HashSet<>();
+    private final List<Reference> references = new ArrayList<>();
+    private final int[] memberNames;
     private final String own;
     private final String superclass;
+
+    /** A field or method, by the indices of its entries. */
+    private record Reference(int owner, int nameAndType) {}
 
     private ConstantPool(DataInputStream in) throws IOException {
         in.skipBytes(8);
         int count = in.readUnsignedShort();
         texts = new String[count];
         classes = new int[count];
+        memberNames = new int[count];
         for (int i = 1; i < count; i++) {
             int tag = in.readUnsignedByte();
             if (tag == UTF8) {
@@ -36,7 +46,11 @@ public final class ConstantPool {
             } else if (tag == CLASS) {
                 classes[i] = in.readUnsignedShort();
             } else if (tag >= FIELD && tag <= INTERFACE_METHOD) {
-                used.add(in.readUnsignedShort());
+                Reference reference = new Reference(in.readUnsignedShort(), in.readUnsignedShort());
+                references.add(reference);
+                used.add(reference.owner());
+            } else if (tag == NAME_AND_TYPE) {
+                memberNames[i] = in.readUnsignedShort();
                 in.skipBytes(2);
             } else {
                 in.skipBytes(size(tag));
@@ -73,6 +87,19 @@ public final class ConstantPool {
     /** The superclass; empty for {@code Object}. */
     String superclass() {
         return superclass;
+    }
+
+    /** Whether the code uses a field, method or constructor of this name. */
+    boolean refersTo(Class<?> owner, String member) {
+        String name = owner.getName().replace('.', '/');
+        return references.stream()
+                .anyMatch(it ->
+                        name.equals(texts[classes[it.owner()]]) && member.equals(texts[memberNames[it.nameAndType()]]));
+    }
+
+    /** Whether a name or signature contains the text. */
+    boolean mentions(String part) {
+        return Arrays.stream(texts).anyMatch(text -> text != null && text.contains(part));
     }
 
     /** All classes, and perhaps strings that are not class names. */
@@ -137,7 +164,7 @@ public final class ConstantPool {
     private static int size(int tag) {
         return switch (tag) {
             case 5, 6 -> 8;
-            case 3, 4, 12, 17, 18 -> 4;
+            case 3, 4, 17, 18 -> 4;
             case 15 -> 3;
             default -> 2;
         };

@@ -2,6 +2,7 @@ package dev.earshot.specs.loading;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Specification;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -38,33 +39,30 @@ public final class Specifications {
         return found.stream().findFirst();
     }
 
-    /**
-     * A sentence for each specification of an interface that loses to one of a superclass. The author of the superclass
-     * cannot have meant to replace it. There is also one for a process that is itself its only specification.
-     */
-    public static List<String> leftOut(Class<?> process) {
-        Class<?> holder = process;
-        while (holder != null && nestedIn(holder).isEmpty()) {
-            holder = holder.getSuperclass();
+    /** The specifications nested in the class, in its superclasses and in its most specific interfaces. */
+    public static List<Class<?>> all(Class<?> process) {
+        List<Class<?>> all = new ArrayList<>();
+        for (Class<?> type = process; type != null; type = type.getSuperclass()) {
+            all.addAll(nestedIn(type));
         }
-        if (holder == null) {
-            return Specification.class.isAssignableFrom(process)
-                            && inInterfaces(process).isEmpty()
-                    ? List.of(process.getSimpleName() + " implements Specification itself; those claims are left out"
-                            + " unless you pass it as the specification, so move them to a static nested class")
-                    : List.of();
+        all.addAll(inInterfaces(process));
+        return all;
+    }
+
+    /** The class, its superclasses and its interfaces, without those of the JDK and of the model. */
+    static Set<Class<?>> hierarchy(Class<?> process) {
+        Set<Class<?>> types = new LinkedHashSet<>();
+        for (Class<?> type = process; type != null; type = type.getSuperclass()) {
+            types.add(type);
         }
-        Class<?> winner = holder;
-        return inInterfaces(process).stream()
-                .filter(other -> !other.getDeclaringClass().isAssignableFrom(winner))
-                .map(other -> "the claims of " + other.getName() + " are left out: those of the superclass "
-                        + winner.getName() + " come first; give " + process.getSimpleName()
-                        + " a Specification of its own that calls both")
-                .toList();
+        addInterfaces(process, types);
+        types.removeIf(type ->
+                type.getClassLoader() == null || type.getPackageName().equals(Specification.class.getPackageName()));
+        return types;
     }
 
     /** The specifications nested in the most specific of the interfaces that have one. */
-    public static List<Class<?>> inInterfaces(Class<?> process) {
+    private static List<Class<?>> inInterfaces(Class<?> process) {
         Set<Class<?>> holders = new LinkedHashSet<>();
         addInterfaces(process, holders);
         holders.removeIf(type -> nestedIn(type).isEmpty());
@@ -85,7 +83,7 @@ public final class Specifications {
         }
     }
 
-    private static List<Class<?>> nestedIn(Class<?> type) {
+    static List<Class<?>> nestedIn(Class<?> type) {
         return Stream.of(type.getDeclaredClasses())
                 .filter(Specification.class::isAssignableFrom)
                 .toList();

@@ -18,6 +18,7 @@ import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.loading.Specifications;
 import dev.earshot.specs.loading.StaleClasses;
+import dev.earshot.specs.loading.UnusedSpecifications;
 import dev.earshot.specs.types.ValueOrder;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -80,6 +81,9 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         Optional<Specification<? super P>> chosen =
                 specification.or(() -> Specifications.of(type).map(Protocol::<P>specification));
         chosen.ifPresent(it -> ((Specification<P>) it).specify(spec));
+        if (specification.isEmpty() && chosen.isPresent()) {
+            UnusedSpecifications.refuse(type, spec, new UnusedSpecifications(type, rounds, spec).slips());
+        }
         this.altered = spec.assumptions().stream()
                 .anyMatch(assumption -> assumption
                         .named()
@@ -99,7 +103,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      * The algorithm whose processes the supplier makes, with the specification that {@link Specifications#of}
      * finds for its class, if any.
      *
-     * @throws ProtocolException if the class breaks a rule of the model
+     * @throws ProtocolException if the class breaks a rule of the model, or has claims that this specification leaves out
      */
     public static <P extends RoundProcess<?, ?>> Protocol<P> of(Supplier<P> maker) {
         return linked(maker, Optional.empty());
@@ -209,6 +213,10 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     @SuppressWarnings("unchecked")
     private static <P> Specification<? super P> specification(Class<?> nested) {
+        if (Modifier.isAbstract(nested.getModifiers())) {
+            throw new ProtocolException(nested.getName()
+                    + " is abstract, so its claims cannot be checked; make it a concrete static class");
+        }
         try {
             Constructor<?> constructor = nested.getDeclaredConstructor();
             constructor.setAccessible(true);

@@ -19,10 +19,28 @@ public final class SmallestParameters {
         if (given.keySet().containsAll(Protocol.parameterTexts(type).keySet())) {
             return Optional.of(given);
         }
-        return IntStream.rangeClosed(1, LARGEST_GROUP)
+        Optional<Map<String, Integer>> found = IntStream.rangeClosed(1, LARGEST_GROUP)
                 .mapToObj(n -> of(type, given, n))
                 .flatMap(Optional::stream)
                 .findFirst();
+        if (found.isEmpty()) {
+            requireLoadable(type, given);
+        }
+        return found;
+    }
+
+    /** Throws what is wrong with the class or its claims, which other values would not mend. */
+    private static void requireLoadable(Class<?> type, Map<String, Integer> given) {
+        Map<String, Integer> values = new LinkedHashMap<>();
+        Protocol.parameterTexts(type).keySet().forEach(name -> values.put(name, given.getOrDefault(name, 1)));
+        try {
+            Protocol.of(type, values);
+        } catch (ProtocolException e) {
+            // any other cause is what the constructor threw
+            if (e.getCause() == null || e.getCause() instanceof ReflectiveOperationException) {
+                throw e;
+            }
+        }
     }
 
     /** The given values and others from 0 to n for the rest; empty if a group of n allows none. */

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.junit;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.loading.LooseSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.parameters.SmallestParameters;
 import dev.earshot.verifier.Verifier;
@@ -47,12 +48,14 @@ public final class Earshot {
     public static Verification verify(ProtocolVerifier verifier, Class<?> type) {
         Protocol<?> protocol =
                 Protocol.of(type, SmallestParameters.of(type, Map.of()).orElse(Map.of()));
+        LooseSpecifications.refuse(type, protocol.spec());
         return Verification.of(verifier.verify(protocol), TraceFiles.ofClass(protocol));
     }
 
     /** Verifies the protocol whose processes the supplier creates, with the given verifier. */
     public static <P extends RoundProcess<?, ?>> Verification verify(ProtocolVerifier verifier, Supplier<P> maker) {
         Protocol<P> protocol = Protocol.of(maker);
+        LooseSpecifications.refuse(protocol.type(), protocol.spec());
         return Verification.of(verifier.verify(protocol), TraceFiles.ofMaker(protocol));
     }
 

@@ -1,12 +1,15 @@
 package dev.earshot.verifier.junit;
 
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.report.Causes;
 import dev.earshot.verifier.report.Replays;
+import dev.earshot.verifier.report.Reports;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +54,7 @@ public final class Verification {
      */
     public Verification assertProved() {
         assertReadable();
+        assertClaimed();
         Causes causes = Causes.of(report);
         if (!causes.causes().isEmpty()) {
             int open = causes.causes().size() + causes.consequences().size();
@@ -58,6 +62,9 @@ public final class Verification {
                     open + " of " + report.claims().size() + " claims of " + report.protocol() + " are not proved\n"
                             + causes.text(replays).stripTrailing(),
                     causes.causes().get(0));
+        }
+        if (report.exitCode() != 0) {
+            throw new AssertionError(Reports.of(List.of(report)).failures().strip());
         }
         return this;
     }
@@ -109,8 +116,13 @@ public final class Verification {
                     + report.refusals().stream().map(Refusal::text).collect(Collectors.joining("\n")));
         }
         if (report.claims().isEmpty()) {
-            throw new AssertionError(report.protocol() + " has no claims, so nothing was verified; give "
-                    + report.className() + " a nested Specification");
+            assertClaimed();
+        }
+    }
+
+    private void assertClaimed() {
+        if (Accounting.claimsNothing(report)) {
+            throw new AssertionError(Accounting.nothingClaimed(report));
         }
     }
 
@@ -165,12 +177,16 @@ public final class Verification {
      *     the same claim
      */
     public Stream<DynamicTest> tests(Expectation... expectations) {
-        if (!report.refusals().isEmpty() || report.claims().isEmpty()) {
+        // an expectation may be about definedness alone
+        boolean lacksClaims = expectations.length == 0 && Accounting.claimsNothing(report);
+        boolean failsWithoutCause =
+                report.exitCode() != 0 && Causes.of(report).causes().isEmpty();
+        if (!report.refusals().isEmpty() || report.claims().isEmpty() || lacksClaims || failsWithoutCause) {
             Place place = report.refusals().stream()
                     .map(Refusal::where)
                     .findFirst()
                     .orElse(new Place(report.className(), "", 0));
-            return Stream.of(ClaimTests.test(report.protocol() + " can be verified", place, this::assertReadable));
+            return Stream.of(ClaimTests.test(report.protocol() + " can be verified", place, this::assertProved));
         }
         return new ClaimTests(report, replays, byClaim(expectations)).all(this::assertExpected).stream();
     }

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -23,14 +24,14 @@ final class Annotations {
                             reports.sources().shown(refusal.where(), report),
                             report.protocol() + " cannot be read",
                             TextReport.refused(refusal))));
-            if (report.refusals().isEmpty() && report.claims().isEmpty()) {
+            if (Accounting.claimsNothing(report)) {
                 Place place = new Place(report.className(), "", 0);
                 lines.append(command(
                         "error",
                         reports.sources(),
                         reports.sources().shown(place, report),
                         report.protocol() + " claims nothing",
-                        TextReport.nothingClaimed(report)));
+                        Accounting.nothingClaimed(report)));
             }
             Causes causes = Causes.of(report);
             for (ClaimReport claim : causes.causes()) {

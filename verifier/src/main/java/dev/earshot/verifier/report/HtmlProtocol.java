@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -63,8 +64,8 @@ final class HtmlProtocol {
     }
 
     private void refusals() {
-        if (report.refusals().isEmpty() && report.claims().isEmpty()) {
-            page.element("p", TextReport.nothingClaimed(report), "class", "finding refuted")
+        if (Accounting.claimsNothing(report)) {
+            page.element("p", Accounting.nothingClaimed(report), "class", "finding refuted")
                     .line();
         }
         if (!report.refusals().isEmpty()) {
@@ -105,8 +106,9 @@ final class HtmlProtocol {
             page.element("a", claim.name(), "class", "name", "href", "#" + cause);
         }
         page.element("span", claim.kind() + " · " + claim.where(), "class", "where");
-        if (!claim.holdsIf().isEmpty()) {
-            page.element("span", "if " + claim.holdsIf(), "class", "condition");
+        String limits = TextReport.limits(report, claim);
+        if (!limits.isEmpty()) {
+            page.element("span", limits, "class", "condition");
         }
         consequence.ifPresent(it -> page.element("span", it.reason(), "class", "condition"));
         page.close().close().line();

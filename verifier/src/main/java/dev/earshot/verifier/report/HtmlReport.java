@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
@@ -50,6 +51,9 @@ final class HtmlReport {
                 reports.all().stream().filter(report -> report.exitCode() == 0).count();
         int all = reports.all().size();
         String name = reports.all().get(0).protocol();
+        if (all == 1 && Accounting.claimsNothing(reports.all().get(0))) {
+            return name + " claims nothing";
+        }
         if (all == 1) {
             return good == 1 ? name + " holds" : name + " does not hold as claimed";
         }
@@ -131,11 +135,12 @@ final class HtmlReport {
             page.element("a", report.protocol(), "href", "#" + anchor(i));
             page.element("span", holds ? " (holds)" : " (does not hold)", "class", "unseen")
                     .close();
-            if (report.claims().isEmpty()) {
+            boolean hasNoVerdicts = !report.refusals().isEmpty() || Accounting.claimsNothing(report);
+            if (hasNoVerdicts) {
                 String why = report.refusals().isEmpty() ? "claims nothing" : "cannot be read";
                 page.element("td", why, "colspan", "" + shown.size(), "class", "verdict refuted");
             }
-            for (VerdictKind outcome : report.claims().isEmpty() ? List.<VerdictKind>of() : shown) {
+            for (VerdictKind outcome : hasNoVerdicts ? List.<VerdictKind>of() : shown) {
                 long count = Reports.count(report.claims(), outcome);
                 page.element("td", "" + count, "class", "number " + (count == 0 ? "zero" : css(outcome)));
             }

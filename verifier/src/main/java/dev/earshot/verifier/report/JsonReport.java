@@ -12,6 +12,7 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -64,6 +65,14 @@ final class JsonReport {
             return refused.put("text", refusal.text());
         }));
         node.set("claims", JsonTrees.array(report.claims(), claim -> claim(report, claim, reports)));
+        node.set("account", JsonTrees.array(Accounting.of(report).entries(), entry -> {
+            ObjectNode fields = JsonTrees.object();
+            entry.data().forEach(fields::put);
+            return fields;
+        }));
+        if (Accounting.claimsNothing(report)) {
+            node.put("nothingClaimed", Accounting.nothingClaimed(report));
+        }
         node.set("notes", JsonTrees.array(report.notes(), NODES::textNode));
         report.secondOpinion().ifPresent(opinion -> node.set("secondOpinion", secondOpinion(opinion)));
         return node;
@@ -124,6 +133,7 @@ final class JsonReport {
         node.put("kind", claim.kind());
         node.set("where", place(claim.where(), reports.sources()));
         node.put("holdsIf", claim.holdsIf());
+        node.put("limitedTo", Accounting.rounds(report, claim));
         node.set(
                 "scope",
                 JsonTrees.array(

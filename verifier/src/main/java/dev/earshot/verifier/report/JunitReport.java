@@ -1,5 +1,6 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.report.TestSuite.Case;
@@ -39,8 +40,8 @@ final class JunitReport {
             String first = all.lines().findFirst().orElse("");
             return Optional.of(error("the code can be read", new Problem(Kind.ERROR, "refused", first, all)));
         }
-        if (report.claims().isEmpty()) {
-            String text = TextReport.nothingClaimed(report);
+        if (Accounting.claimsNothing(report)) {
+            String text = Accounting.nothingClaimed(report);
             return Optional.of(error("something is claimed", new Problem(Kind.ERROR, "nothing_claimed", text, text)));
         }
         return Optional.empty();
@@ -65,7 +66,8 @@ final class JunitReport {
     private static Case test(Report report, Causes causes, ClaimReport claim, Replays replays) {
         Optional<Problem> problem =
                 claim.verdict().isGood() ? Optional.empty() : Optional.of(problem(report, causes, claim, replays));
-        String conditions = claim.holdsIf().isEmpty() ? "" : ", if " + claim.holdsIf();
+        String limits = TextReport.limits(report, claim);
+        String conditions = limits.isEmpty() ? "" : ", " + limits;
         String output = claim.verdict().strength() + "   " + claim.kind() + "   " + claim.where() + conditions + "\n"
                 + TextReport.obligations(claim) + "\n";
         return new Case(claim.name(), TextReport.time(claim), problem, output);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -81,7 +82,7 @@ final class SarifReport {
                     location(report, refusal.where(), null));
             fingerprint(result, report.className(), text);
         });
-        if (report.refusals().isEmpty() && report.claims().isEmpty()) {
+        if (Accounting.claimsNothing(report)) {
             ObjectNode result = result(
                     rule(
                             "refused",
@@ -90,7 +91,7 @@ final class SarifReport {
                             "A protocol that claims nothing",
                             "nothing was verified",
                             "Nest a Specification in the class, and state its claims there."),
-                    TextReport.nothingClaimed(report),
+                    Accounting.nothingClaimed(report),
                     "error",
                     location(report, new Place(report.className(), "", 0), null));
             fingerprint(result, report.className(), "");
@@ -101,7 +102,7 @@ final class SarifReport {
         report.claims().stream()
                 .filter(claim ->
                         claim.verdict().isGood() || causes.consequence(claim).isPresent())
-                .map(claim -> claim.name() + ": " + TextReport.verdict(claim))
+                .map(claim -> claim.name() + ": " + TextReport.verdict(report, claim))
                 .forEach(line -> note(report, line));
         report.notes().forEach(line -> note(report, line));
     }

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.report;
 
+import dev.earshot.specs.account.Outcome;
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -38,7 +40,7 @@ final class TextReport {
         if (!causes.causes().isEmpty()) {
             text.append(causes.explanations(replays)).append('\n');
         }
-        verdicts(causes).forEach(line -> text.append(line).append('\n'));
+        verdicts(report, causes).forEach(line -> text.append(line).append('\n'));
         List<String> notes = new ArrayList<>(report.notes());
         if (causes.explained().size() < causes.causes().size()
                 || causes.causes().stream()
@@ -54,7 +56,7 @@ final class TextReport {
      * A line for each claim, and one for each group of consequences. A premise that no specification states is a long
      * clause and the same for many claims, so it is a footnote.
      */
-    private static List<String> verdicts(Causes causes) {
+    private static List<String> verdicts(Report report, Causes causes) {
         List<String> footnotes = new ArrayList<>();
         Columns columns = new Columns().limiting(2, NAME_WIDTH);
         for (ClaimReport claim : causes.claims()) {
@@ -75,7 +77,7 @@ final class TextReport {
                     claim.kind(),
                     claim.name(),
                     claim.where().toString(),
-                    premises.isEmpty() ? "" : "if " + String.join("; ", premises));
+                    limits(report, claim, String.join("; ", premises)));
         }
         List<String> lines = new ArrayList<>(columns.lines());
         causes.groups().forEach(group -> lines.add(Explanation.line(group)));
@@ -106,7 +108,7 @@ final class TextReport {
             return report.protocol() + " cannot be read: "
                     + refused(report.refusals().get(0)).lines().findFirst().orElse("");
         }
-        if (report.claims().isEmpty()) {
+        if (Accounting.of(report).outcome() == Outcome.NOTHING_CLAIMED) {
             return report.protocol() + " has no claims";
         }
         Causes causes = Causes.of(report);
@@ -129,8 +131,9 @@ final class TextReport {
         StringBuilder text = new StringBuilder(title(report)).append("\n\n");
         if (!report.refusals().isEmpty()) {
             report.refusals().forEach(refusal -> text.append(refused(refusal)).append('\n'));
-        } else if (report.claims().isEmpty()) {
-            text.append(nothingClaimed(report)).append('\n');
+        } else if (Accounting.claimsNothing(report)) {
+            text.append(Accounting.nothingClaimed(report))
+                    .append(report.claims().isEmpty() ? "\n" : "\n\n");
         }
         return text;
     }
@@ -213,18 +216,23 @@ final class TextReport {
         return text.startsWith(refusal.where().toString()) ? text : refusal.where() + ": " + text;
     }
 
-    /** Why a protocol without claims is no success. */
-    static String nothingClaimed(Report report) {
-        return "NOTHING CLAIMED  " + report.protocol() + " has no claims, so nothing was verified; give "
-                + report.className() + " a nested Specification";
+    /** The rounds and premises that a verdict is limited to, as in {@code after Vote, if majority}; or empty. */
+    static String limits(Report report, ClaimReport claim) {
+        return limits(report, claim, claim.holdsIf());
+    }
+
+    private static String limits(Report report, ClaimReport claim, String premises) {
+        String rounds = Accounting.rounds(report, claim);
+        return premises.isEmpty() ? rounds : rounds + (rounds.isEmpty() ? "if " : ", if ") + premises;
     }
 
     /**
      * What is known of a claim and under which conditions on heard-of sets, as in
      * {@code PROVED for all n, if majority}.
      */
-    static String verdict(ClaimReport claim) {
-        return claim.verdict().strength() + (claim.holdsIf().isEmpty() ? "" : ", if " + claim.holdsIf());
+    static String verdict(Report report, ClaimReport claim) {
+        String limits = limits(report, claim);
+        return claim.verdict().strength() + (limits.isEmpty() ? "" : ", " + limits);
     }
 
     /** Claims and, indented below each, its obligations; both aligned over the whole protocol. */
@@ -237,7 +245,7 @@ final class TextReport {
                     claim.kind(),
                     claim.name(),
                     claim.where().toString(),
-                    claim.holdsIf().isEmpty() ? "" : "if " + claim.holdsIf());
+                    limits(report, claim));
             claim.obligations().forEach(obligation -> row(obligations, claim, obligation));
         }
         Iterator<String> claimLines = claims.lines().iterator();

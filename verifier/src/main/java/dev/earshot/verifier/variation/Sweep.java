@@ -151,6 +151,9 @@ public final class Sweep<P extends RoundProcess<?, ?>> {
     }
 
     private static String reach(Exploration found) {
+        if (found instanceof Exploration.Unreached open) {
+            return "no run reaches \"" + open.unreached().get(0) + "\"";
+        }
         if (found instanceof Exploration.NotRefuted open) {
             return open.limits().stream().map(limit -> limit.split("; ")[0]).collect(Collectors.joining("; "));
         }

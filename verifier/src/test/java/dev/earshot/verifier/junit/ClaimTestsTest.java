@@ -3,6 +3,7 @@ package dev.earshot.verifier.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.report.RandomReports;
@@ -132,7 +133,8 @@ class ClaimTestsTest {
             Map<String, Throwable> thrown = run(tests.stream());
 
             if (isWhole) {
-                assertThat(failed(thrown).isEmpty()).as("seed " + seed).isEqualTo(open.isEmpty());
+                boolean asksSomething = !expected.isEmpty() || !Accounting.claimsNothing(report);
+                assertThat(failed(thrown).isEmpty()).as("seed " + seed).isEqualTo(open.isEmpty() && asksSomething);
             }
             for (String name : open.stream().filter(thrown::containsKey).toList()) {
                 assertThat(thrown.get(name)).as("seed " + seed).isNotNull();

@@ -1,15 +1,16 @@
 package dev.earshot.verifier.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Parameter;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
-import dev.earshot.verifier.Report;
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verifier;
 import java.util.List;
@@ -91,10 +92,10 @@ class ParametersTest {
     }
 
     @Test
-    void claims_of_an_interface_that_lose_to_those_of_a_superclass_are_named() {
-        Report report = Earshot.verify(verifier::verify, Both.class).report();
-
-        assertThat(report.notes())
-                .anyMatch(note -> note.startsWith("the claims of " + Idle.Never.class.getName() + " are left out"));
+    void claims_of_an_interface_that_lose_to_those_of_a_superclass_are_refused() {
+        assertThatThrownBy(() -> Earshot.verify(verifier::verify, Both.class))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessage("some claims of Both would not be checked: " + Idle.Never.class.getName()
+                        + " is hidden by another Specification; give Both one of its own that calls both");
     }
 }

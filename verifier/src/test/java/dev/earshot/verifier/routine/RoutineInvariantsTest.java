@@ -99,7 +99,7 @@ class RoutineInvariantsTest {
     @ParameterizedTest
     @MethodSource({"simpleCounters", "otherCounters"})
     void a_verification_proves_and_lists_them(Class<?> type, List<String> bounds) {
-        Report report = ToyBudget.verifier().verify(protocol(type));
+        Report report = ToyBudget.verifier().verify(protocol(type), Set.of("definedness"));
 
         assertThat(report.exitCode()).isZero();
         assertThat(report.claims())

@@ -9,6 +9,7 @@ import dev.earshot.cli.verify.SourceFolders;
 import dev.earshot.cli.verify.VerifyCommand;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -47,11 +48,16 @@ final class Verdicts {
                 .verify(protocol);
         List<Draft> runs = new ArrayList<>();
         List<Json> claims = new ArrayList<>();
+        boolean claimsNothing = Accounting.claimsNothing(report);
         for (Report.ClaimReport claim : report.claims()) {
             Verdict verdict = claim.verdict();
+            if (claimsNothing && verdict.isGood()) {
+                continue;
+            }
+            String rounds = Accounting.rounds(report, claim);
             Json row = Json.of("name", claim.name())
                     .and("kind", claim.kind())
-                    .and("strength", verdict.strength())
+                    .and("strength", verdict.strength() + (rounds.isEmpty() ? "" : ", " + rounds))
                     .and("holdsIf", claim.holdsIf())
                     .and("diagnosis", claim.diagnosis().map(Diagnosis::lines).orElse(List.of()))
                     .and("holds", verdict instanceof Verdict.Proved || verdict instanceof Verdict.Witnessed);
@@ -75,8 +81,9 @@ final class Verdicts {
             }
             claims.add(row);
         }
-        List<String> refusals =
-                report.refusals().stream().map(Report.Refusal::text).toList();
+        List<String> refusals = claimsNothing
+                ? List.of(Accounting.nothingClaimed(report))
+                : report.refusals().stream().map(Report.Refusal::text).toList();
         return new Done(Json.of("claims", claims).and("refusals", refusals).toString(), runs);
     }
 }

@@ -1,15 +1,13 @@
 package dev.earshot.verifier.bytecode.guards;
 
-import dev.earshot.specs.Specification;
+import dev.earshot.specs.loading.Specifications;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles.Code;
 import dev.earshot.verifier.transition.CodePlace;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * One condition in the code of a round: a comparison, a flag or a call.
@@ -31,12 +29,7 @@ public record Guard(CodePlace where, String text, boolean isShared, List<List<Ed
     /** Those of {@code send} and {@code update} and of all that they call, by file and line. */
     public static List<Guard> of(Protocol<?> protocol) {
         CalledMethods called = new CalledMethods(protocol.type());
-        List<Class<?>> specifications = Stream.<Class<?>>iterate(
-                        protocol.type(), Objects::nonNull, Class::getSuperclass)
-                .flatMap(type -> Stream.of(type.getDeclaredClasses()))
-                .filter(Specification.class::isAssignableFrom)
-                .toList();
-        Set<Code> stated = called.from(specifications, Set.of("specify"));
+        Set<Code> stated = called.from(Specifications.all(protocol.type()), Set.of("specify"));
         // round by round, since a method that two inherit may call another one in each
         return protocol.rounds().stream()
                 .flatMap(round -> called.from(List.of(round), Set.of("send", "update")).stream())

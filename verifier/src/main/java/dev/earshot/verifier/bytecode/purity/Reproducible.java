@@ -3,8 +3,6 @@ package dev.earshot.verifier.bytecode.purity;
 import static dev.earshot.verifier.bytecode.purity.ConstantRules.changing;
 
 import dev.earshot.specs.Global;
-import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.Specification;
 import dev.earshot.specs.loading.Specifications;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
@@ -76,14 +74,7 @@ public final class Reproducible {
     public void requireOf(Class<?> process) {
         makes(process);
         constructors(process);
-        for (Class<?> c = process; c != RoundProcess.class; c = c.getSuperclass()) {
-            for (Class<?> inner : c.getDeclaredClasses()) {
-                if (Specification.class.isAssignableFrom(inner)) {
-                    specification(inner);
-                }
-            }
-        }
-        Specifications.inInterfaces(process).forEach(this::specification);
+        Specifications.all(process).forEach(this::specification);
         finish();
     }
 

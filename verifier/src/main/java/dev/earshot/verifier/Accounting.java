@@ -1,0 +1,154 @@
+package dev.earshot.verifier;
+
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.Status;
+import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.obligation.Obligations;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Sets the verdicts of a report against the claims that the author wrote.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class Accounting {
+    private Accounting() {}
+
+    /** Verdicts that carry what was stated and asked, since the components of a released record are fixed. */
+    private static final class Verdicts extends AbstractList<ClaimReport> {
+        private final List<ClaimReport> verdicts;
+        private final List<Account.Entry> stated;
+        private final Set<String> asked;
+        private final Map<String, String> rounds = new HashMap<>();
+        private final String nothingClaimed;
+
+        Verdicts(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts) {
+            this.verdicts = List.copyOf(verdicts);
+            this.stated = Account.of(protocol.spec()).entries();
+            this.asked = Set.copyOf(asked);
+            this.nothingClaimed = stated.isEmpty() ? Wording.nothingClaimed(protocol) : "";
+            stated.forEach(claim -> rounds.put(claim.name(), Wording.rounds(protocol.spec(), claim.name())));
+        }
+
+        @Override
+        public ClaimReport get(int index) {
+            return verdicts.get(index);
+        }
+
+        @Override
+        public int size() {
+            return verdicts.size();
+        }
+    }
+
+    /** The claims of a report on code that cannot be read. */
+    static List<ClaimReport> unread(Protocol<?> protocol, Set<String> asked) {
+        return new Verdicts(protocol, asked, List.of());
+    }
+
+    /** The claims of a report. One that was asked for and has no verdict is unknown, so every format shows it. */
+    static List<ClaimReport> claims(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts) {
+        Account account = Account.of(protocol.spec());
+        account.select(asked);
+        verdicts.forEach(claim -> record(account, claim));
+        List<ClaimReport> all = new ArrayList<>(verdicts);
+        for (Account.Entry missing : account.entries(Status.NOT_CHECKED)) {
+            Verdict unknown = new Verdict.Unknown("it was not checked", Optional.empty(), "");
+            all.add(new ClaimReport(
+                    missing.name(),
+                    missing.kind().id(),
+                    new Place(protocol.type().getName(), "", 0),
+                    unknown,
+                    "",
+                    List.of()));
+        }
+        return new Verdicts(protocol, asked, all);
+    }
+
+    static List<ClaimReport> copyOf(List<ClaimReport> claims) {
+        return claims instanceof Verdicts ? claims : List.copyOf(claims);
+    }
+
+    /** Whether this name asks that no operation fails. */
+    public static boolean isDefinedness(String claim) {
+        return claim.equals(Violation.DEFINEDNESS) || claim.equals(Obligations.DEFINEDNESS);
+    }
+
+    /** A new account of the report. In one that a program has put together, the kinds tell the author's claims. */
+    public static Account of(Report report) {
+        Account account = Account.empty();
+        if (report.claims() instanceof Verdicts known) {
+            known.stated.forEach(claim -> account.add(claim.name(), claim.kind()));
+            account.select(known.asked);
+            if (known.asked.stream().anyMatch(Accounting::isDefinedness)) {
+                account.allowNoClaims();
+            }
+        } else {
+            report.claims().forEach(claim -> kindOf(claim).ifPresent(kind -> account.add(claim.name(), kind)));
+        }
+        report.claims().forEach(claim -> record(account, claim));
+        if (!report.refusals().isEmpty()) {
+            account.besides(Status.REFUSED);
+            account.entries(Status.NOT_CHECKED)
+                    .forEach(claim -> account.record(claim.name(), Status.REFUSED, "the code cannot be read"));
+        }
+        return account;
+    }
+
+    private static Optional<Account.Kind> kindOf(ClaimReport claim) {
+        String id = claim.kind().equals("lemma") ? Account.Kind.STEP.id() : claim.kind();
+        return Stream.of(Account.Kind.values())
+                .filter(kind -> kind.id().equals(id))
+                .findFirst();
+    }
+
+    private static void record(Account account, ClaimReport claim) {
+        if (account.has(claim.name())) {
+            account.record(
+                    claim.name(), statusOf(claim.verdict()), claim.verdict().strength());
+        } else {
+            account.besides(statusOf(claim.verdict()));
+        }
+    }
+
+    private static Status statusOf(Verdict verdict) {
+        if (verdict instanceof Verdict.Refuted) {
+            return Status.REFUTED;
+        }
+        if (verdict instanceof Verdict.Vacuous) {
+            return Status.REFUSED;
+        }
+        return verdict.isGood() ? Status.HOLDS : Status.UNDECIDED;
+    }
+
+    /** Whether the code was read, and the author claims nothing of it. */
+    public static boolean claimsNothing(Report report) {
+        return report.refusals().isEmpty() && of(report).claimsNothing();
+    }
+
+    /** The line that says so, with the likely slip. */
+    public static String nothingClaimed(Report report) {
+        return report.claims() instanceof Verdicts known
+                ? known.nothingClaimed
+                : Wording.nothingClaimed(report.protocol(), "give " + report.className() + " a nested Specification");
+    }
+
+    /** The rounds that a verdict is limited to, as in {@code after Vote}; empty for all rounds. */
+    public static String rounds(Report report, ClaimReport claim) {
+        return report.claims() instanceof Verdicts known ? known.rounds.getOrDefault(claim.name(), "") : "";
+    }
+}
