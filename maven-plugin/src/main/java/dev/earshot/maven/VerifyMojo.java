@@ -106,15 +106,15 @@ public final class VerifyMojo extends AbstractMojo {
         }
     }
 
-    /** All that can be verified; the others are named in the log. */
+    /** All that can be constructed, so that one without claims fails the build; the others are named in the log. */
     private List<String> chosen(List<Found> found) throws MojoExecutionException {
         List<String> names = new ArrayList<>();
         List<String> unloadable = new ArrayList<>();
         for (Found each : found) {
             switch (each.kind()) {
-                case PROTOCOL -> names.add(each.name());
+                case PROTOCOL, WITHOUT_CLAIMS -> names.add(each.name());
                 case ABSTRACT -> getLog().info(leftOut(each.name(), each.reason()));
-                case NOT_STATIC, WITHOUT_CLAIMS -> getLog().warn(leftOut(each.name(), each.reason()));
+                case NOT_STATIC -> getLog().warn(leftOut(each.name(), each.reason()));
                 case UNLOADABLE -> unloadable.add(each.name() + " may be a protocol, and " + each.reason());
             }
         }

@@ -141,13 +141,13 @@ class VerifyMojoTest {
                 .isDirectoryContaining("glob:**/verify-Heir-zero.itf.json")
                 .isDirectoryContaining("glob:**/verify-Mixed-below-one.itf.json");
         assertThat(log)
-                .anyMatch(line -> line.startsWith("info: RESULT ") && line.contains(" protocols=2 "))
+                .anyMatch(line -> line.startsWith("info: RESULT ") && line.contains(" protocols=3 "))
+                .contains("error: FAILED  Silent has no claims")
                 .filteredOn(line -> line.contains(" is left out"))
                 .containsExactly(
                         "warn: Plain$1 is left out: it is an anonymous, local or inner class, which only the code around it can construct",
                         "info: Plain$Base is left out: it is abstract",
-                        "info: Plain$Claiming is left out: it is abstract",
-                        "warn: Plain$Silent is left out: it has no claims: no Specification is nested in it, in a superclass or in an interface");
+                        "info: Plain$Claiming is left out: it is abstract");
     }
 
     @Test
