@@ -46,6 +46,7 @@ class RunCommandTest {
                   heard-of sets, rounds in which they were: …
                   safety: nothing is assumed, so what is proved of it applies
                   all decide in a good phase: …
+                  not checked: reachable claims; termination, unless its good rounds occurred
                   classes <hash>
                 RESULT instances=1 decided=1 undecided=0 refuted=0 rounds=4 held=14 untested=0
                 """);

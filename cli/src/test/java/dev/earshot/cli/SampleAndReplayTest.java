@@ -126,18 +126,18 @@ class SampleAndReplayTest {
     }
 
     @Test
-    void a_protocol_that_claims_nothing_is_undecided() throws IOException {
+    void a_protocol_that_claims_nothing_is_bad_input() throws IOException {
         String classes = Tutorial.compiled(folder, "MajorityVote", "(spec\\.|Consensus.claim).*;", "");
 
         Ran ran = earshot("sample", "tutorial.MajorityVote", "--n", "3", "--rounds", "80", "--classpath", classes);
 
         assertThat(Golden.hashless(ran.out())).isEqualTo("""
                 SAMPLED 80 rounds in 10 runs   MajorityVote   n=3, seed 0, any heard-of sets
-                  undecided: MajorityVote claims nothing; give its class a nested Specification
+                NOTHING CLAIMED  MajorityVote has no claims, so nothing was verified; state an invariant, property, step, reachable state or termination in specify: premises do not count
                   classes <hash>
                 RESULT held=0 refuted=0 reached=0 exercised=0 untested=0 rounds=80 runs=10
                 """);
-        assertThat(ran.exit()).isEqualTo(2);
+        assertThat(ran.exit()).isEqualTo(3);
     }
 
     @Tag("medium")

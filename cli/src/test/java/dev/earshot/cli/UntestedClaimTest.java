@@ -97,7 +97,7 @@ class UntestedClaimTest {
         assertThat(Golden.hashless(ran.both())).isEqualTo("""
             SAMPLED 20 rounds in 20 runs   Early   n=2, seed 0, any heard-of sets
               held           agreement
-              not looked at  nothing like this
+              not looked at  nothing like this (after Second)
               undecided: a claim about states that did not come up is not known to hold; try a longer --length, or another --n
               classes <hash>
             RESULT held=1 refuted=0 reached=0 exercised=0 untested=1 rounds=20 runs=20
@@ -124,5 +124,7 @@ class UntestedClaimTest {
         assertThat(replayed.out())
                 .contains("  1 claim held at every start of a round; not looked at: \"nothing like this\"\n")
                 .contains("RESULT held=1 refuted=0 ");
+        assertThat(List.of(simulated.exit(), ran.at("/exit").intValue(), replayed.exit()))
+                .containsOnly(2);
     }
 }

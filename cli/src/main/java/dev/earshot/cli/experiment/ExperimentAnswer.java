@@ -4,11 +4,15 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.report.RunAccount;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.report.SettingSummary;
 import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.experiment.run.Metric;
+import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.statistics.Interval;
+import dev.earshot.specs.account.Outcome;
+import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The answer that reports an experiment's results.
@@ -52,14 +57,50 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                                         + " the same experiment with another --out may show one\n")
                         : "")
                 + text();
-        return new Answer(exit(), text, data, figures);
+        List<RunAccount> accounts = broken ? List.of() : accounts();
+        String unchecked = Stream.concat(
+                        accounts.stream().map(RunAccount::gaps),
+                        accounts.stream().map(RunAccount::scope))
+                .distinct()
+                .collect(Collectors.joining());
+        Outcome outcome = accounts.stream().map(RunAccount::outcome).reduce(ofInstances(), Outcome::and);
+        return new Answer(Exit.ofCode(outcome.exitCode()), text + unchecked, data, figures);
     }
 
-    private Exit exit() {
+    private Outcome ofInstances() {
         if (summary.sum(Metric.BROKEN) > 0) {
-            return Exit.REFUTED;
+            return Outcome.REFUTED;
         }
-        return undecidedSettings() > 0 || summary.sum(Metric.DECIDED) == 0 ? Exit.UNDECIDED : Exit.HOLDS;
+        return undecidedSettings() > 0 || summary.sum(Metric.DECIDED) == 0 ? Outcome.UNDECIDED : Outcome.HOLDS;
+    }
+
+    /** One for each algorithm, over all its settings. */
+    private List<RunAccount> accounts() {
+        return summary.settings().stream()
+                .collect(Collectors.groupingBy(
+                        it -> it.setting().texts().get(Key.PROTOCOL), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(ExperimentAnswer::account)
+                .toList();
+    }
+
+    /** Stored runs count monitored rounds, not claims. Some instance of a run had at least the mean number of rounds. */
+    private static RunAccount account(List<SettingSummary> settings) {
+        Protocol<?> protocol = settings.get(0).setting().protocol();
+        int rounds = settings.stream()
+                .flatMap(setting -> setting.runs().stream())
+                .map(Run::measured)
+                .filter(run -> run.get(Metric.WATCHED) > 0)
+                .mapToInt(run -> (int) Math.ceil(run.get(Metric.ROUNDS_SEEN) / run.get(Metric.WATCHED)))
+                .max()
+                .orElse(0);
+        RunAccount account =
+                new RunAccount(protocol, rounds == 0 ? Map.of() : RunAccount.evaluations(protocol, 0, rounds));
+        if (settings.stream().anyMatch(setting -> setting.sum(Metric.GOOD) > 0)) {
+            protocol.spec().terminations().stream().findFirst().ifPresent(first -> account.exercised(first.name()));
+        }
+        return account;
     }
 
     private long undecidedSettings() {

@@ -1,5 +1,7 @@
 package dev.earshot.cli.report;
 
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.Status;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,5 +19,28 @@ public record Answer(Exit exit, String text, Map<String, Object> data, Map<Strin
     public Answer {
         data = Collections.unmodifiableMap(new LinkedHashMap<>(data));
         summary = Collections.unmodifiableMap(new LinkedHashMap<>(summary));
+    }
+
+    /**
+     * This answer with the account of the claims, which decides how it ends. Its own exit goes into the account as the
+     * result of the question besides the claims.
+     *
+     * @param lines what a person should know of the account
+     */
+    public Answer accounted(Account account, String lines) {
+        account.besides(
+                switch (exit) {
+                    case HOLDS -> Status.HOLDS;
+                    case REFUTED -> Status.REFUTED;
+                    case UNDECIDED -> Status.UNDECIDED;
+                    case BAD_INPUT -> Status.REFUSED;
+                    case INTERNAL_ERROR -> throw new AssertionError("an internal error is no answer");
+                });
+        Map<String, Object> all = new LinkedHashMap<>(data);
+        all.put("account", account.entries().stream().map(Account.Entry::data).toList());
+        if (account.claimsNothing()) {
+            all.put("nothingClaimed", lines.strip());
+        }
+        return new Answer(Exit.of(account), text + lines, all, summary);
     }
 }

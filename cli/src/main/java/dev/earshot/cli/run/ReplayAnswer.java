@@ -6,12 +6,12 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.report.RunAccount;
 import dev.earshot.specs.RoundProcess;
-import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.account.Account;
 import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.diagram.Window;
-import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * What a replay showed.
@@ -69,7 +68,17 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         boolean refuted = refutation().map(Refutation::isFromInitialState).orElse(false);
         boolean open = refutation().isPresent() || fromRecord.isPresent() || onAkka.isPresent();
         Exit exit = refuted ? Exit.REFUTED : open ? Exit.UNDECIDED : Exit.HOLDS;
-        return new Answer(exit, text(RunTable.of(RunView.of(trace), window)), data(trace.table()), summary(refuted));
+        Answer answer =
+                new Answer(exit, text(RunTable.of(RunView.of(trace), window)), data(trace.table()), summary(refuted));
+        if (refuted) {
+            return RunAccount.refuted(protocol, trace.violation().orElseThrow().claim(), answer);
+        }
+        if (trace.violation().isPresent() || onAkka.isPresent()) {
+            Account undecided = Account.of(protocol.spec());
+            undecided.allowNoClaims();
+            return answer.accounted(undecided, "");
+        }
+        return new RunAccount(protocol, held()).unrefuted(answer);
     }
 
     /** A refutation counts on another engine only if that engine did the same as lock-step. */
@@ -122,17 +131,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
     /** At how many starts of a round each claim was asked; none of them was false. */
     private Map<String, Long> held() {
         int first = trace.schedule().start().map(Moment::round).orElse(0);
-        Map<String, Long> held = new LinkedHashMap<>();
-        for (Claim<P> claim : protocol.spec().claims()) {
-            if (claim.kind() != Claim.Kind.REACHABLE) {
-                held.put(
-                        claim.name(),
-                        IntStream.rangeClosed(0, rounds())
-                                .filter(done -> ClaimWatch.isAsked(protocol, claim, first + done, done > 0))
-                                .count());
-            }
-        }
-        return held;
+        return RunAccount.evaluations(protocol, first, rounds());
     }
 
     private String unrefuted(String table) {

@@ -6,11 +6,13 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.report.RunAccount;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.monitor.GoodPhaseFacts;
+import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.RunFacts;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.specs.RoundProcess;
@@ -73,20 +75,41 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                     + " s after it was told to stop; see whether each loop there has an end\n");
         }
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));
-        return new Answer(
+        return accounted(new Answer(
                 undecided > 0 ? Exit.UNDECIDED : Exit.HOLDS,
                 text.toString(),
                 data(facts, Optional.empty()),
-                summary(0));
+                summary(0)));
+    }
+
+    /** A client sees no states, and is asked only for results. */
+    private Answer accounted(Answer answer) {
+        return tally.unwatched().isPresent()
+                ? answer
+                : account(protocol, tally.looked(), tally.first().flatMap(Decisions::record))
+                        .unrefuted(answer);
+    }
+
+    /** The account of monitored runs, with the terminations that the first one exercised. */
+    static RunAccount account(Protocol<?> protocol, Looked looked, Optional<RunRecord> first) {
+        RunAccount account = new RunAccount(protocol, looked.held());
+        first.filter(record -> !protocol.spec().terminations().isEmpty()).stream()
+                .flatMap(record -> RunFacts.of(protocol, record).goodPhases().stream())
+                .filter(phases -> phases.good().isPresent())
+                .forEach(phases -> account.exercised(phases.name()));
+        return account;
     }
 
     /** A claim was false in a run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay) {
-        return new Answer(
-                Exit.REFUTED,
-                refutation.text() + refutation.late() + "  replay:  " + replay + "\n",
-                data(facts(), Optional.of(refutation.data(file))),
-                summary(1));
+        return RunAccount.refuted(
+                protocol,
+                refutation.trace().violation().orElseThrow().claim(),
+                new Answer(
+                        Exit.REFUTED,
+                        refutation.text() + refutation.late() + "  replay:  " + replay + "\n",
+                        data(facts(), Optional.of(refutation.data(file))),
+                        summary(1)));
     }
 
     /** Members told different results, of an algorithm that claims agreement. */
@@ -115,7 +138,10 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         String text =
                 "REFUTED  " + claim + "   n=" + inputs.size() + ", in a run " + where + "\n  " + failure.getMessage()
                         + "\n  sample may find a run that replay can show:  " + command.apply(sample) + "\n";
-        return new Answer(Exit.REFUTED, text, data(facts(), Optional.of(Refutation.data(failure))), summary(1));
+        return RunAccount.refuted(
+                protocol,
+                Violation.DEFINEDNESS,
+                new Answer(Exit.REFUTED, text, data(facts(), Optional.of(Refutation.data(failure))), summary(1)));
     }
 
     private List<String> lines(Optional<RunFacts> facts) {

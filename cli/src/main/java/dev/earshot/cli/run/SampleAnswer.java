@@ -5,7 +5,11 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.report.RunAccount;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.Status;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sample;
 import java.nio.file.Path;
@@ -22,7 +26,7 @@ import java.util.Optional;
  */
 record SampleAnswer(Protocol<?> protocol, Sample sample, long seed, String under) {
     /** One claim or termination: what became of it, and more about that. */
-    private record Row(String verdict, String name, String more) {
+    private record Row(Status status, String verdict, String name, String more) {
         String text() {
             return "  %-15s%s%s\n".formatted(verdict, name, more.isEmpty() ? "" : " (" + more + ")");
         }
@@ -49,11 +53,7 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, long seed, String under
         long untested = untested(rows);
         StringBuilder text = new StringBuilder("SAMPLED " + strength() + "   " + circumstances() + "\n");
         rows.forEach(row -> text.append(row.text()));
-        if (rows.isEmpty()) {
-            text.append("  undecided: ")
-                    .append(protocol.name())
-                    .append(" claims nothing; give its class a nested Specification\n");
-        } else if (untested > 0) {
+        if (untested > 0) {
             text.append("  undecided: "
                     + (count(rows, NOT_LOOKED_AT) > 0
                             ? "a claim about states that did not come up is not known to hold; try a longer"
@@ -61,16 +61,24 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, long seed, String under
                             : "what was not reached or exercised may be impossible; try more --rounds, or"
                                     + " another --n\n"));
         }
-        Exit exit = rows.isEmpty() || untested > 0 ? Exit.UNDECIDED : Exit.HOLDS;
-        return new Answer(exit, text.toString(), data(rows, Optional.empty()), summary(rows, 0));
+        Account account = Account.of(protocol.spec());
+        rows.forEach(row -> account.record(row.name(), row.status(), row.verdict()));
+        return new Answer(Exit.HOLDS, text.toString(), data(rows, Optional.empty()), summary(rows, 0))
+                .accounted(account, account.claimsNothing() ? Wording.nothingClaimed(protocol) + "\n" : "");
     }
 
     /** A claim was false, in this run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay) {
         String text = refutation.text() + "  found after " + strength() + "   " + circumstances() + "\n" + "  replay:  "
                 + replay + "\n";
-        return new Answer(
-                Exit.REFUTED, text, data(List.of(), Optional.of(refutation.data(file))), summary(List.of(), 1));
+        return RunAccount.refuted(
+                protocol,
+                refutation.trace().violation().orElseThrow().claim(),
+                new Answer(
+                        Exit.REFUTED,
+                        text,
+                        data(List.of(), Optional.of(refutation.data(file))),
+                        summary(List.of(), 1)));
     }
 
     private String strength() {
@@ -88,15 +96,17 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, long seed, String under
                     ? sample.reached().contains(claim.name())
                     : sample.held().get(claim.name()) > 0;
             rows.add(new Row(
+                    seen ? Status.HOLDS : Status.NOT_CHECKED,
                     claim.kind() == Claim.Kind.REACHABLE ? seen ? REACHED : NOT_REACHED : seen ? HELD : NOT_LOOKED_AT,
                     claim.name(),
-                    ""));
+                    Wording.rounds(protocol.spec(), claim.name())));
         }
         for (Sample.Exercised phases : sample.terminations()) {
             rows.add(
                     phases.times() > 0
-                            ? new Row(EXERCISED, phases.name(), Words.count(phases.times(), "time"))
+                            ? new Row(Status.HOLDS, EXERCISED, phases.name(), Words.count(phases.times(), "time"))
                             : new Row(
+                                    Status.NOT_CHECKED,
                                     NOT_EXERCISED,
                                     phases.name(),
                                     phases.obstacle().orElse("did not start")));

@@ -7,6 +7,7 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.cli.report.RunAccount;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Setting;
@@ -51,18 +52,25 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
                     + " of virtual time; try a longer --limit or another --timeout\n");
         }
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));
-        return new Answer(
-                undecided > 0 ? Exit.UNDECIDED : Exit.HOLDS,
-                text.toString(),
-                data(facts, Optional.empty()),
-                summary(0));
+        return RunAnswer.account(
+                        all.protocol(),
+                        all.looked(),
+                        Optional.of(all.first().episode().record()))
+                .unrefuted(new Answer(
+                        undecided > 0 ? Exit.UNDECIDED : Exit.HOLDS,
+                        text.toString(),
+                        data(facts, Optional.empty()),
+                        summary(0)));
     }
 
     /** A claim was false in the last run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay) {
         String text = refutation.textOfSimulation() + "  found after " + strength() + "   " + circumstances()
                 + "\n  replay:  " + replay + "\n";
-        return new Answer(Exit.REFUTED, text, data(facts(), Optional.of(refutation.data(file))), summary(1));
+        return RunAccount.refuted(
+                all.protocol(),
+                refutation.trace().violation().orElseThrow().claim(),
+                new Answer(Exit.REFUTED, text, data(facts(), Optional.of(refutation.data(file))), summary(1)));
     }
 
     /** The code of a round threw in the last run. */
@@ -70,7 +78,10 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         String text = "REFUTED  " + all.protocol().name() + "." + Violation.DEFINEDNESS + "   n="
                 + all.inputs().size() + ", in a simulated run\n  " + failure.getMessage() + "\n  found after "
                 + strength() + "   " + circumstances() + "\n";
-        return new Answer(Exit.REFUTED, text, data(facts(), Optional.of(Refutation.data(failure))), summary(1));
+        return RunAccount.refuted(
+                all.protocol(),
+                Violation.DEFINEDNESS,
+                new Answer(Exit.REFUTED, text, data(facts(), Optional.of(Refutation.data(failure))), summary(1)));
     }
 
     private String strength() {

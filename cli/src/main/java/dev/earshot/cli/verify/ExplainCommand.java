@@ -11,6 +11,7 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Reasons;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,34 +86,44 @@ public final class ExplainCommand extends Question {
         Reader reader = SourceFolders.reader(console.directory());
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).forSomeGroup(type));
-        try (ProgressBar progress = new ProgressBar(console, protocol.name(), 1)) {
-            if (weaken) {
-                Set<String> asked = SweepCommand.asked(protocol, claims);
-                Verifier verifier = new Verifier(Options.usual(), progress::at, reader);
-                Weakening<?> weakening = new Weakening<>(protocol, asked, verifier);
-                return new WeakeningAnswer(protocol, asked, Interruption.possible(verifier::cancel, weakening::all))
-                        .answer();
-            }
-            if (guards) {
-                Set<String> asked = SweepCommand.asked(protocol, claims);
-                GuardWeakening weakening =
-                        new GuardWeakening(type, protocol.parameters(), asked, Options.usual(), reader);
-                return new GuardsAnswer(
-                                protocol,
-                                asked,
-                                Interruption.possible(weakening::cancel, () -> weakening.all(progress::at)))
-                        .answer();
-            }
-            if (late) {
-                Lateness lateness = new Lateness(Options.usual(), reader);
-                return new LatenessAnswer(
-                                protocol,
-                                Interruption.possible(lateness::cancel, () -> lateness.of(protocol, progress::at)))
-                        .answer();
-            }
-            Reasons reasons = Reasons.of(reader, protocol, Options.usual(), progress::at);
-            return answer(protocol, reasons);
+        Optional<Answer> nothing = VariationAccount.nothingClaimed(protocol);
+        if (nothing.isPresent()) {
+            return nothing.get();
         }
+        try (ProgressBar progress = new ProgressBar(console, protocol.name(), 1)) {
+            Verifier verifier = new Verifier(Options.usual(), progress::at, reader);
+            return new VariationAccount(protocol, claims, verifier)
+                    .explained(asked(protocol, reader, verifier, progress));
+        }
+    }
+
+    private Answer asked(Protocol<?> protocol, Reader reader, Verifier verifier, ProgressBar progress)
+            throws InterruptedException {
+        if (weaken) {
+            Set<String> asked = SweepCommand.asked(protocol, claims);
+            Weakening<?> weakening = new Weakening<>(protocol, asked, verifier);
+            return new WeakeningAnswer(protocol, asked, Interruption.possible(verifier::cancel, weakening::all))
+                    .answer();
+        }
+        if (guards) {
+            Set<String> asked = SweepCommand.asked(protocol, claims);
+            GuardWeakening weakening =
+                    new GuardWeakening(protocol.type(), protocol.parameters(), asked, Options.usual(), reader);
+            return new GuardsAnswer(
+                            protocol,
+                            asked,
+                            Interruption.possible(weakening::cancel, () -> weakening.all(progress::at)))
+                    .answer();
+        }
+        if (late) {
+            Lateness lateness = new Lateness(Options.usual(), reader);
+            return new LatenessAnswer(
+                            protocol,
+                            Interruption.possible(lateness::cancel, () -> lateness.of(protocol, progress::at)))
+                    .answer();
+        }
+        Reasons reasons = Reasons.of(reader, protocol, Options.usual(), progress::at);
+        return answer(protocol, reasons);
     }
 
     private static Answer answer(Protocol<?> protocol, Reasons reasons) {
@@ -152,7 +164,9 @@ public final class ExplainCommand extends Question {
         text.append("EXPLAINED ").append(protocol.name()).append("   ");
         text.append(Words.count(reasons.claims().size(), "claim")).append(", for every n\n");
         for (Reason reason : reasons.claims()) {
-            text.append("\n  ").append(reason.claim()).append('\n');
+            text.append("\n  ")
+                    .append(Wording.names(protocol.spec(), List.of(reason.claim())))
+                    .append('\n');
             reason.open().forEach(obligation -> line(text, "open", obligation, ""));
             lines(text, "from", reason.invariants());
             lines(text, "under", reason.assumptions());

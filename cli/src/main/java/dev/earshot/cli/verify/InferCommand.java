@@ -11,7 +11,10 @@ import dev.earshot.cli.options.Stated;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.account.Account;
+import dev.earshot.specs.account.Status;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.inference.Inference;
@@ -20,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -58,6 +62,10 @@ public final class InferCommand extends Question {
     protected Answer answer(Console console) throws InterruptedException {
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, parameters.forSomeGroup(type));
+        Optional<Answer> nothing = VariationAccount.nothingClaimed(protocol);
+        if (nothing.isPresent()) {
+            return nothing.get();
+        }
         Set<String> ignored = ignored(protocol);
         try (Decided decided = new Decided(console, null);
                 VerifyProgress told = new VerifyProgress(console, protocol, decided)) {
@@ -80,6 +88,10 @@ public final class InferCommand extends Question {
         Stated.require(kept, "--keep", "invariant", invariants, protocol);
         Set<String> ignored = new LinkedHashSet<>(fromScratch ? invariants : List.of());
         kept.forEach(ignored::remove);
+        if (ignored.size() == Account.of(protocol.spec()).entries().size()) {
+            throw new InputException("--from-scratch leaves no claim of " + protocol.name()
+                    + "; name the invariants to prove with --keep");
+        }
         return ignored;
     }
 
@@ -116,7 +128,12 @@ public final class InferCommand extends Question {
         Map<String, Object> summary = new LinkedHashMap<>();
         summary.put("inferred", found.statements().size());
         summary.putAll(reports.figures());
-        return new Answer(exit, text.toString(), data, summary);
+        Account account = Account.of(protocol.spec());
+        ignored.forEach(claim -> account.record(claim, Status.DESELECTED));
+        Accounting.of(found.report()).entries().stream()
+                .filter(claim -> account.has(claim.name()) && !ignored.contains(claim.name()))
+                .forEach(claim -> account.record(claim.name(), claim.status(), claim.why()));
+        return new Answer(exit, text.toString(), data, summary).accounted(account, "");
     }
 
     private static String advice(Exit exit, Inference.Result found) {

@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Table;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.variation.Sweep;
 import dev.earshot.verifier.variation.Sweep.Finding;
@@ -38,13 +39,19 @@ record SweepAnswer(Protocol<?> protocol, Integer n, Set<String> claims, List<Poi
                     points.stream().filter(it -> it.finding() == finding).count());
         }
         summary.put("excluded", findings(false).size());
-        List<Finding> counting = findings(!findings(true).isEmpty());
+        List<Finding> counting = counting().stream().map(Point::finding).toList();
         Exit exit = counting.contains(Finding.REFUTED)
                 ? Exit.REFUTED
                 : counting.contains(Finding.UNKNOWN) ? Exit.UNDECIDED : Exit.HOLDS;
         String head = "SWEPT " + protocol.name() + "   " + (n == null ? "every n that the constraints allow" : "n=" + n)
-                + ", " + String.join(", ", claims);
+                + ", " + Wording.names(protocol.spec(), claims);
         return new Answer(exit, head + "\n\n" + table() + "\n" + notes(), data, summary);
+    }
+
+    /** The points that the constraints allow, or all if they allow none. */
+    List<Point> counting() {
+        List<Point> allowed = points.stream().filter(Point::isAllowed).toList();
+        return allowed.isEmpty() ? points : allowed;
     }
 
     private List<Finding> findings(boolean allowed) {
@@ -112,7 +119,7 @@ record SweepAnswer(Protocol<?> protocol, Integer n, Set<String> claims, List<Poi
                         .orElse("");
     }
 
-    private static List<String> values(Point point) {
+    static List<String> values(Point point) {
         return point.parameters().entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue())
                 .toList();

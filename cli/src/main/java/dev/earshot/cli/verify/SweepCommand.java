@@ -17,10 +17,12 @@ import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.variation.Sweep;
 import dev.earshot.verifier.variation.Sweep.Point;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -79,21 +81,30 @@ public final class SweepCommand extends Question {
         // what the constructor refuses is told before anything long is done
         grid.forEach(values -> Protocols.make(type, values));
         Protocol<?> protocol = Protocols.make(type, grid.get(0));
+        Optional<Answer> nothing = VariationAccount.nothingClaimed(protocol);
+        if (nothing.isPresent()) {
+            return nothing.get();
+        }
         Set<String> asked = asked(protocol, claims);
         try (ProgressBar progress = new ProgressBar(console, "points", grid.size())) {
             Verifier verifier = new Verifier(
                     Options.usual(),
                     (done, total, task) -> progress.still(),
                     SourceFolders.reader(console.directory()));
-            Sweep<?> sweep = new Sweep<>(protocol, asked, verifier);
+            Map<Set<String>, Sweep<?>> sweeps = new HashMap<>();
+            VariationAccount.Points asking = (some, values) -> {
+                Sweep<?> sweep = sweeps.computeIfAbsent(some, key -> new Sweep<>(protocol, key, verifier));
+                return Interruption.possible(
+                        sweep::cancel, () -> n == null ? sweep.forEveryGroup(values) : sweep.among(n, values));
+            };
             List<Point> points = new ArrayList<>();
             for (Map<String, Integer> values : grid) {
-                points.add(Interruption.possible(
-                        sweep::cancel, () -> n == null ? sweep.forEveryGroup(values) : sweep.among(n, values)));
+                points.add(asking.at(asked, values));
                 progress.done(points.size());
                 progress.still();
             }
-            return new SweepAnswer(protocol, n, asked, points).answer();
+            return new VariationAccount(protocol, claims, verifier)
+                    .swept(new SweepAnswer(protocol, n, asked, points), asking);
         }
     }
 

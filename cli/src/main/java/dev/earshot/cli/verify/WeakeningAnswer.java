@@ -3,6 +3,7 @@ package dev.earshot.cli.verify;
 import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.variation.Sweep.Finding;
@@ -55,8 +56,8 @@ record WeakeningAnswer(Protocol<?> protocol, Set<String> claims, List<Weakened> 
     }
 
     private String text() {
-        StringBuilder text =
-                new StringBuilder("WEAKENED " + protocol.name() + "   for " + String.join(", ", claims) + "\n\n");
+        StringBuilder text = new StringBuilder(
+                "WEAKENED " + protocol.name() + "   for " + Wording.names(protocol.spec(), claims) + "\n\n");
         if (assumptions.isEmpty()) {
             text.append("  it assumes nothing of heard-of sets\n\n");
         }

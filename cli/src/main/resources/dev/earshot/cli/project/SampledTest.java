@@ -23,6 +23,7 @@ class @protocol@Test {
         Sample sample = Sampler.of(protocol, @n@).runs(1_000).sample();
 
         sample.failure().ifPresent(run -> fail(run.violation().orElseThrow() + "\n" + run.table()));
+        assertNotEquals(0, protocol.spec().claims().size() + sample.terminations().size(), "claims");
         sample.held().forEach((claim, states) -> assertNotEquals(0L, states, "states that test " + claim));
         assertEquals(List.of(), sample.unreached(), "reachable claims that no run reached");
     }
