@@ -256,10 +256,9 @@ class PlantedClaimsTest {
                 .isTrue();
     }
 
-    /** No given run shows that a state is unreachable, and a search for endless runs is about terminations alone. */
+    /** No given run shows that a state is unreachable. */
     private static boolean isOutOfScope(Kind kind, String mode) {
-        return (RUNNING.contains(mode) && kind == Kind.REACHABLE)
-                || (ENDLESS.contains(mode) && kind != Kind.TERMINATION);
+        return RUNNING.contains(mode) && kind == Kind.REACHABLE;
     }
 
     private void assertFailsInJunit(Planted planted) throws IOException {
