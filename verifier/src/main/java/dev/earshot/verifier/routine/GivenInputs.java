@@ -72,23 +72,27 @@ final class GivenInputs {
 
     /**
      * The conjuncts that the code evaluates as the logic does, also after an overflow. Conditions are evaluated in order
-     * until one is false, so none counts from the first whose own operations are safe only without an overflow.
+     * until one is false, so each counts only where those up to it are sure not to fail. Their obligations show
+     * that as long as all earlier conditions are exact.
      */
     private static List<Term> reliable(TransitionSystem system, Set<Function> exact) {
         List<Term> reliable = new ArrayList<>();
         Predicate<Term> isExact = term -> exact.containsAll(fields(term));
         boolean followsExact = true;
+        List<Term> safe = new ArrayList<>();
         for (StatedClaim constraint : system.constraints()) {
             StatedClaim.At at = constraint.at().get(0);
-            if (!at.defined().isEmpty()
-                    && !(followsExact
-                            && at.defined().stream().map(Definedness::condition).allMatch(isExact))) {
+            List<Term> defined = at.defined().stream().map(Definedness::closed).toList();
+            if (!defined.stream().allMatch(isExact)) {
                 break;
+            }
+            if (!followsExact) {
+                safe.addAll(defined);
             }
             if (at.defined().stream().noneMatch(Definedness::isInRange)) {
                 conjuncts(at.formula(), new TermMemo<>()).stream()
                         .filter(conjunct -> !fields(conjunct).isEmpty() && isExact.test(conjunct))
-                        .forEach(reliable::add);
+                        .forEach(conjunct -> reliable.add(Terms.implies(Terms.and(List.copyOf(safe)), conjunct)));
             }
             followsExact &= isExact.test(at.formula());
         }

@@ -138,7 +138,8 @@ public final class Overflows {
         if (fields.isEmpty()) {
             return new Explanation(
                     "the input may be any number of its type",
-                    "keep the input in a field of its own and bound that with spec.given, or compute in " + wider);
+                    "keep the input in a field of its own and bound that in the first spec.given, or compute in "
+                            + wider);
         }
         return new Explanation(
                 names(fields, "") + " may hold an input, which is any number of its type",

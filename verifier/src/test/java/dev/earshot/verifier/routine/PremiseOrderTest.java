@@ -98,7 +98,7 @@ class PremiseOrderTest {
 
     private static final Protocol<Tripled> ALTERED = Protocol.of(Tripled::new, spec -> {
         spec.assume(ValueFaults.atMostAltered(p -> 1));
-        spec.invariant("typed", g -> g.forAll(p -> p.least <= Integer.MAX_VALUE));
+        spec.invariant("typed", g -> g.forAll(p -> p.x < Integer.MAX_VALUE));
     });
 
     private static boolean isProved(Protocol<?> protocol) {
@@ -127,6 +127,12 @@ class PremiseOrderTest {
     void a_wrapped_sum_does_not_show_that_a_later_given_is_defined() {
         assertThat(isProved(givenBoth(g -> g.forAll(p -> p.y < 9), g -> g.forAll(p -> isSmall(p.x)))))
                 .isFalse();
+    }
+
+    @Test
+    void a_later_given_counts_if_it_is_defined_on_its_own() {
+        assertThat(isProved(givenBoth(g -> g.forAll(p -> p.y != 5), g -> g.forAll(p -> p.x < 50 && isSmall(p.x)))))
+                .isTrue();
     }
 
     private static boolean isSmall(int x) {
