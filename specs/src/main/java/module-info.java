@@ -19,7 +19,6 @@ open module dev.earshot.specs {
     exports dev.earshot.specs.slots;
     exports dev.earshot.specs.account to
             dev.earshot.cli,
-            dev.earshot.runtime,
             dev.earshot.verifier;
     exports dev.earshot.specs.diagram to
             dev.earshot.cli,

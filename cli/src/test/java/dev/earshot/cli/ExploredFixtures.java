@@ -20,7 +20,7 @@ public final class ExploredFixtures {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Step());
+            return List.of(new Unclaimed.Step());
         }
 
         class Step extends Round<Integer> {
@@ -44,7 +44,7 @@ public final class ExploredFixtures {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Step());
+            return List.of(new Limited.Step());
         }
 
         class Step extends Round<Integer> {
@@ -63,7 +63,7 @@ public final class ExploredFixtures {
             @Override
             public void specify(Spec<Limited> spec) {
                 spec.step("sets", (before, after) -> after.forAll(p -> p.x == 1))
-                        .in(Step.class);
+                        .in(Limited.Step.class);
                 spec.termination("ends").then("set", g -> g.forAll(p -> p.x == 1));
             }
         }
@@ -89,7 +89,7 @@ public final class ExploredFixtures {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Step());
+            return List.of(new Branching.Step());
         }
 
         class Step extends Round<Integer> {

@@ -9,6 +9,7 @@ import dev.earshot.specs.Specification;
 import java.util.List;
 
 /** Each helper uses its argument twice, 36 times over. No command ends that walks such a term as a tree. */
+@SuppressWarnings("ShortCircuitBoolean") // & and | share terms without a branch
 public final class SharedTerms {
     private SharedTerms() {}
 
@@ -68,7 +69,7 @@ public final class SharedTerms {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Step());
+            return List.of(new Deep.Step());
         }
 
         class Step extends Round<Integer> {
@@ -109,7 +110,7 @@ public final class SharedTerms {
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Step());
+            return List.of(new Wrong.Step());
         }
 
         class Step extends Round<Integer> {

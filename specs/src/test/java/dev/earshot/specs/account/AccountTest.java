@@ -19,6 +19,7 @@ class AccountTest {
 
     static class Second extends First {
         @Parameter("another threshold")
+        @SuppressWarnings("HidingField") // the slip under test
         final int t = 1;
     }
 

@@ -173,7 +173,7 @@ final class Operations {
     }
 
     private void add(Origin origin, String owner, Definedness each, int round, List<Labelled> known) {
-        if (each.closed() == Literal.TRUE) {
+        if (each.closed().equals(Literal.TRUE)) {
             return;
         }
         Kind kind = each.isInRange() ? Kind.IN_RANGE : Kind.DEFINED;

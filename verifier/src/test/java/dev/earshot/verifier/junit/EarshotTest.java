@@ -60,7 +60,6 @@ class EarshotTest {
         return Earshot.obligations(Decree.class);
     }
 
-    @Tag("medium")
     @TestFactory
     Stream<DynamicTest> a_negative_test_names_what_must_fail() {
         return Earshot.obligations(
