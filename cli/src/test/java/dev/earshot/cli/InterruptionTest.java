@@ -257,10 +257,7 @@ class InterruptionTest {
         for (int i = 0; i < times; i++) {
             for (String command : commands) {
                 int millis = random.nextInt(mostMillis);
-                Process process = builder(command.split(" "))
-                        .redirectErrorStream(true)
-                        .redirectOutput(folder.resolve("out").toFile())
-                        .start();
+                Process process = booted(command);
                 String when = command + ", interrupted after " + millis + " ms, try " + i;
                 assertThat(process.waitFor(millis, TimeUnit.MILLISECONDS))
                         .as(when)
@@ -272,6 +269,20 @@ class InterruptionTest {
                 assertThat(folder.toFile().list()).as(when).noneMatch(name -> name.startsWith("hs_err"));
             }
         }
+    }
+
+    /** Waits until Earshot's code runs: a JVM that is interrupted while it boots can exit with 1, whatever its program. */
+    private Process booted(String command) throws Exception {
+        Path loaded = Files.writeString(folder.resolve("loaded"), "");
+        ProcessBuilder builder = builder(command.split(" "))
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("out").toFile());
+        builder.command().add(1, "-Xlog:class+load:file=" + loaded + "::filecount=0");
+        Process process = builder.start();
+        while (process.isAlive() && !Files.readString(loaded).contains(Shell.class.getName() + " ")) {
+            process.waitFor(10, TimeUnit.MILLISECONDS);
+        }
+        return process;
     }
 
     /** Whether this process ignores Ctrl-C, which whatever it starts does then too. */
