@@ -53,6 +53,28 @@ record Planted(Kind kind, Place place, boolean isTrue) {
                 Fate.CHECKED,
                 "INSIDE",
                 "static class Box { static class More IMPLEMENTS { METHOD } } static class Claims extends Box.More {}"),
+        CONSTANT_THROUGH_HELPER(
+                Fate.CHECKED,
+                "INSIDE",
+                "static final Specification<Toy> More = spec -> { CLAIM }; static void all(Spec<Toy> s) { More.specify(s); } static class Claims IMPLEMENTS { public void specify(Spec<Toy> s) { all(s); } }"),
+        CALLED_THROUGH_HELPER(
+                Fate.CHECKED,
+                "INSIDE",
+                "static class Box { static class More IMPLEMENTS { public void specify(Spec<Toy> s) { state(s); } } static void state(Spec<Toy> spec) { CLAIM } static void all(Spec<Toy> s) { new More().specify(s); } } static class Claims IMPLEMENTS { public void specify(Spec<Toy> s) { Box.all(s); } }"),
+        BESIDE_AN_OFFER(
+                Fate.CHECKED, "ABOVE", "static void offer(Spec<Toy> s) {} static class More IMPLEMENTS { METHOD }"),
+        DEEPER_CONSTANT(
+                Fate.REFUSED,
+                "INSIDE",
+                "static class Box { static final Specification<Toy> More = spec -> { CLAIM }; }"),
+        RETURNED(Fate.REFUSED, "INSIDE", "static Specification<Toy> More() { return spec -> { CLAIM }; }"),
+        UNCALLED(Fate.REFUSED, "INSIDE", "static void More(Spec<Toy> spec) { CLAIM }"),
+        UNRELATED_INTERFACE(Fate.REFUSED, "BESIDE", "interface Box { class More IMPLEMENTS { METHOD } }", "INSIDE"),
+        BOUNDED(
+                Fate.REFUSED,
+                "BESIDE",
+                "class More<P extends Toy> implements Specification<P> { public void specify(Spec<P> spec) { CLAIM } }",
+                "INSIDE"),
         SECOND(Fate.REFUSED, "INSIDE", "static class More IMPLEMENTS { METHOD }"),
         INNER(Fate.REFUSED, "INSIDE", "class More IMPLEMENTS { METHOD }", "ABOVE"),
         ABSTRACT(Fate.REFUSED, "INSIDE", "abstract static class More IMPLEMENTS { METHOD }", "ABOVE"),

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The classes that a class file names (The Java Virtual Machine Specification, 4.4), by their internal names. It reads
@@ -21,6 +22,8 @@ public final class ConstantPool {
     private static final int INTERFACE_METHOD = 11;
     private static final int NAME_AND_TYPE = 12;
     private static final int UTF8 = 1;
+    private static final byte GETSTATIC = (byte) 0xb2;
+    private static final byte GETFIELD = (byte) 0xb4;
 
     private final String[] texts;
     private final int[] classes;
@@ -29,9 +32,11 @@ public final class ConstantPool {
     private final int[] memberNames;
     private final String own;
     private final String superclass;
+    private final Set<String> interfaces = new HashSet<>();
+    private final byte[] members;
 
     /** A field or method, by the indices of its entries. */
-    private record Reference(int owner, int nameAndType) {}
+    private record Reference(int index, boolean isField, int owner, int nameAndType) {}
 
     private ConstantPool(DataInputStream in) throws IOException {
         in.skipBytes(8);
@@ -46,7 +51,7 @@ public final class ConstantPool {
             } else if (tag == CLASS) {
                 classes[i] = in.readUnsignedShort();
             } else if (tag >= FIELD && tag <= INTERFACE_METHOD) {
-                Reference reference = new Reference(in.readUnsignedShort(), in.readUnsignedShort());
+                Reference reference = new Reference(i, tag == FIELD, in.readUnsignedShort(), in.readUnsignedShort());
                 references.add(reference);
                 used.add(reference.owner());
             } else if (tag == NAME_AND_TYPE) {
@@ -63,9 +68,12 @@ public final class ConstantPool {
         int above = in.readUnsignedShort();
         superclass = above == 0 ? "" : className(above);
         used.add(above);
-        for (int interfaces = in.readUnsignedShort(); interfaces > 0; interfaces--) {
-            used.add(in.readUnsignedShort());
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            int index = in.readUnsignedShort();
+            used.add(index);
+            interfaces.add(className(index));
         }
+        members = in.readAllBytes();
     }
 
     /**
@@ -95,6 +103,39 @@ public final class ConstantPool {
         return references.stream()
                 .anyMatch(it ->
                         name.equals(texts[classes[it.owner()]]) && member.equals(texts[memberNames[it.nameAndType()]]));
+    }
+
+    /** Whether the class directly implements or extends the interface. */
+    boolean hasInterface(Class<?> type) {
+        return interfaces.contains(type.getName().replace('.', '/'));
+    }
+
+    /** The binary names of the classes whose members the code uses. */
+    Stream<String> owners() {
+        return references.stream().map(this::ownerOf).distinct();
+    }
+
+    /** The binary names of the classes in which it calls a method, or may read a field, of this name. */
+    Stream<String> owners(String member) {
+        return references.stream()
+                .filter(it -> member.equals(texts[memberNames[it.nameAndType()]]) && (!it.isField() || mayRead(it)))
+                .map(this::ownerOf);
+    }
+
+    private String ownerOf(Reference reference) {
+        return texts[classes[reference.owner()]].replace('/', '.');
+    }
+
+    /** Looks for the bytes of the instruction without decoding the code, so it misses no read. */
+    private boolean mayRead(Reference field) {
+        for (int i = 0; i + 2 < members.length; i++) {
+            if ((members[i] == GETSTATIC || members[i] == GETFIELD)
+                    && members[i + 1] == (byte) (field.index() >> 8)
+                    && members[i + 2] == (byte) field.index()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a name or signature contains the text. */

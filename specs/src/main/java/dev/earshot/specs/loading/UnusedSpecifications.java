@@ -10,20 +10,26 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * Finds the claims that were written in a class, but that {@link Specifications the rule} does not give it. A
- * specification is used if the chosen one extends or calls it.
+ * specification is used if the chosen one extends or calls it, directly or through other classes.
  */
 public final class UnusedSpecifications {
-    private static final String SPECIFY = "specify";
+    static final String SPECIFY = "specify";
+
+    /** How the names of both {@code Spec} and {@code Specification} begin in a class file. */
+    static final String SPEC = Spec.class.getName().replace('.', '/');
 
     private final Class<?> process;
     private final Optional<Class<?>> chosen;
@@ -86,13 +92,21 @@ public final class UnusedSpecifications {
 
     /** Whether the argument of a {@code Spec} or {@code Specification} admits the process. */
     static boolean isAbout(Type type, Class<?> process) {
-        Type argument = type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
-        Type raw = argument instanceof ParameterizedType generic ? generic.getRawType() : argument;
-        return !(raw instanceof Class<?> subject) || subject.isAssignableFrom(process);
+        return subjectOf(type).isAssignableFrom(process);
     }
 
-    /** Whether its method {@code specify} has run, whoever called it. */
-    static boolean hasStated(String className, Spec<?> spec) {
+    /** The erased argument of a {@code Spec} or {@code Specification}. */
+    static Class<?> subjectOf(Type type) {
+        Type argument = type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[0] : Object.class;
+        while (argument instanceof TypeVariable<?> variable) {
+            argument = variable.getBounds()[0];
+        }
+        Type raw = argument instanceof ParameterizedType generic ? generic.getRawType() : argument;
+        return raw instanceof Class<?> subject ? subject : Object.class;
+    }
+
+    /** Whether a method has run, whoever called it. The name is {@code Class.method}, or a class for its {@code specify}. */
+    static boolean hasStated(String name, Spec<?> spec) {
         return Stream.of(
                         spec.claims().stream().map(it -> it.where()),
                         spec.terminations().stream().map(it -> it.where()),
@@ -100,20 +114,49 @@ public final class UnusedSpecifications {
                         spec.given().stream().map(it -> it.where()),
                         spec.constraints().stream().map(it -> it.where()))
                 .flatMap(places -> places)
-                .anyMatch(place -> place.getClassName().equals(className)
-                        && place.getMethodName().equals(SPECIFY));
+                .map(place -> place.getClassName() + "." + place.getMethodName())
+                .anyMatch(method -> method.equals(name) || method.equals(name + "." + SPECIFY));
     }
 
     private void removeUsed(Deque<Class<?>> used) {
         while (!used.isEmpty()) {
-            Set<Class<?>> callers = Specifications.hierarchy(used.remove());
-            unused.removeAll(callers);
-            for (Class<?> caller : unused.isEmpty() ? Set.<Class<?>>of() : callers) {
-                poolOf(caller)
-                        .ifPresent(pool -> unused.stream()
-                                .filter(type -> calls(pool, type))
-                                .forEach(used::add));
+            Class<?> caller = used.remove();
+            unused.removeAll(Specifications.hierarchy(caller));
+            if (!unused.isEmpty()) {
+                for (ConstantPool pool : reachedFrom(caller).values()) {
+                    unused.stream().filter(type -> calls(pool, type)).forEach(used::add);
+                }
             }
+        }
+    }
+
+    /** The classes that it uses, by name, directly or through others that deal with specifications. */
+    static Map<String, ConstantPool> reachedFrom(Class<?> start) {
+        Map<String, ConstantPool> reached = new HashMap<>();
+        Deque<Class<?>> open = new ArrayDeque<>(Specifications.hierarchy(start));
+        while (!open.isEmpty()) {
+            Class<?> type = open.remove();
+            if (!reached.containsKey(type.getName())) {
+                poolOf(type).ifPresent(pool -> {
+                    reached.put(type.getName(), pool);
+                    if (pool.mentions(SPEC)) {
+                        pool.owners()
+                                .flatMap(name -> load(name, type).stream())
+                                .map(Specifications::hierarchy)
+                                .forEach(open::addAll);
+                    }
+                });
+            }
+        }
+        return reached;
+    }
+
+    /** The class that the user means by the name, unless it is missing. */
+    static Optional<Class<?>> load(String name, Class<?> user) {
+        try {
+            return Optional.of(Class.forName(name, false, user.getClassLoader()));
+        } catch (ClassNotFoundException | LinkageError e) {
+            return Optional.empty();
         }
     }
 
@@ -170,7 +213,37 @@ public final class UnusedSpecifications {
 
     /** The inherited specifications that a nearer one overrides without calling them. */
     public List<Class<?>> replaced() {
-        return unused.stream().filter(inherited::contains).toList();
+        return Stream.concat(
+                        unused.stream().filter(inherited::contains),
+                        chosen.stream().flatMap(UnusedSpecifications::overriddenBy))
+                .toList();
+    }
+
+    /** The supertypes of a specification whose method {@code specify} it neither inherits nor calls. */
+    private static Stream<Class<?>> overriddenBy(Class<?> specification) {
+        Set<Class<?>> types = Specifications.hierarchy(specification);
+        Set<Class<?>> overridden = new LinkedHashSet<>();
+        types.forEach(type -> implementer(type).ifPresent(overridden::add));
+        implementer(specification).ifPresent(overridden::remove);
+        if (!overridden.isEmpty()) {
+            for (ConstantPool pool : reachedFrom(specification).values()) {
+                types.stream()
+                        .filter(type -> pool.refersTo(type, SPECIFY))
+                        .forEach(type -> implementer(type).ifPresent(overridden::remove));
+            }
+        }
+        return overridden.stream();
+    }
+
+    private static Optional<Class<?>> implementer(Class<?> type) {
+        try {
+            Method method = type.getMethod(SPECIFY, Spec.class);
+            return Modifier.isAbstract(method.getModifiers())
+                    ? Optional.empty()
+                    : Optional.of(method.getDeclaringClass());
+        } catch (NoSuchMethodException | NoClassDefFoundError e) {
+            return Optional.empty();
+        }
     }
 
     /**
