@@ -82,6 +82,33 @@ class NothingClaimedTest {
     }
 
     @Test
+    void a_subclass_inherits_a_slip() throws IOException {
+        Javac.compiled(
+                folder,
+                "Toy",
+                stating("spec.property(\"yes\", g -> true);") + "class Sub extends Toy { Sub(int k) { super(k); } }"
+                        + "class More implements Specification<Toy> { public void specify(Spec<Toy> spec) {} }");
+
+        Ran ran = earshot("sample Sub -P k=1 --n 2 --rounds 20");
+
+        assertThat(ran.err()).contains("More is a specification that nothing uses");
+        assertThat(ran.exit()).isEqualTo(3);
+    }
+
+    @Test
+    void an_overridden_specify_is_noted_unless_it_is_called() throws IOException {
+        String source = stating("/*SUPER*/ spec.property(\"yes\", g -> true);")
+                        .replace("class Claims", "class Claims extends Old")
+                + "class Old implements Specification<Toy> { public void specify(Spec<Toy> spec) {} }";
+        Javac.compiled(folder, "Toy", source);
+        assertThat(earshot("simulate Toy -P k=1 --n 2").err()).contains("claims of Old are overridden");
+        assertThat(earshot("explore Toy -P k=1 --n 2").err()).contains("claims of Old are overridden");
+
+        Javac.compiled(folder, "Toy", source.replace("/*SUPER*/", "super.specify(spec);"));
+        assertThat(earshot("explore Toy -P k=1 --n 2").err()).doesNotContain("overridden");
+    }
+
+    @Test
     void a_termination_without_a_goal_is_refused() throws IOException {
         Javac.compiled(folder, "Toy", stating("spec.termination(\"ends\");"));
 

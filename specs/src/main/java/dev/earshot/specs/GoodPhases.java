@@ -112,7 +112,7 @@ public final class GoodPhases<P> {
     /** The rounds in order; at least one. */
     public List<Link<P>> links() {
         if (links.isEmpty() || !pending.isEmpty()) {
-            throw new ProtocolException("termination \"" + name + "\" at " + where
+            throw new ProtocolException("termination \"" + name + "\" at " + ProtocolException.place(where)
                     + " does not end in a goal: each when(…) is followed by then(…)");
         }
         return List.copyOf(links);

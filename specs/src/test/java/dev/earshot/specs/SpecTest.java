@@ -152,7 +152,7 @@ class SpecTest {
         assertThatThrownBy(none::links)
                 .isInstanceOf(ProtocolException.class)
                 .hasMessageMatching(
-                        "termination \"none\" at .*SpecTest\\.java:\\d+\\) does not end in a goal: each when\\(…\\) is"
+                        "termination \"none\" at SpecTest\\.java:\\d+ does not end in a goal: each when\\(…\\) is"
                                 + " followed by then\\(…\\)");
         assertThatThrownBy(pending::links).isInstanceOf(ProtocolException.class);
         assertThatThrownBy(() -> pending.from("late", g -> true))

@@ -61,6 +61,7 @@ record CheckedInduction(Protocol<?> protocol, ExplorationOptions options, Induct
                 summary().states(),
                 summary().steps()));
         lines.add("values tried: " + String.join(", ", summary().domains()));
+        Wording.uncheckedEnforcement(protocol.spec()).ifPresent(note -> lines.add("note: " + note));
         return lines;
     }
 

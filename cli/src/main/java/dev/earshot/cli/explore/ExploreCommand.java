@@ -222,6 +222,7 @@ public final class ExploreCommand implements Command {
         for (String name : chosen) {
             Class<?> type = Protocols.find(name, path);
             Protocol<?> protocol = Protocols.make(type, parameters.values(type, group.n), group.n);
+            Protocols.noteOverridden(protocol, console);
             if (!protocol.inputs().isKnown()) {
                 throw new InputException("inputs of " + protocol.name() + " are of "
                         + protocol.inputs().type() + ", which cannot be made up; exploring takes integers, booleans,"

@@ -108,10 +108,7 @@ record ExploredRuns(
     private List<String> notes() {
         List<String> notes = new ArrayList<>(summary().notes());
         valuesNeeded.note(options.values()).ifPresent(notes::add);
-        protocol.spec()
-                .enforced()
-                .ifPresent(it -> notes.add(
-                        "only verify checks that the enforced \"" + it.name() + "\" implies the assumptions"));
+        Wording.uncheckedEnforcement(protocol.spec()).ifPresent(notes::add);
         return notes;
     }
 

@@ -24,6 +24,8 @@ public final class ProtocolOptions {
      */
     public Protocol<?> load(Console console, int n) {
         Class<?> type = Protocols.find(name, classPath.get(console));
-        return Protocols.make(type, parameters.values(type, n), n);
+        Protocol<?> protocol = Protocols.make(type, parameters.values(type, n), n);
+        Protocols.noteOverridden(protocol, console);
+        return protocol;
     }
 }

@@ -1,10 +1,13 @@
 package dev.earshot.cli.options;
 
+import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.LooseSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.launch.Launcher;
@@ -131,6 +134,13 @@ public final class Protocols {
             throw new InputException(
                     "class " + type.getName() + " cannot be used: " + e + "; what it uses is to be on --classpath, too",
                     e);
+        }
+    }
+
+    /** Names on standard error the inherited claims that a user's algorithm overrides. */
+    public static void noteOverridden(Protocol<?> protocol, Console console) {
+        if (!ClassOrigin.isOfCatalogue(protocol.type())) {
+            Wording.replaced(protocol).forEach(note -> console.err().println("note: " + note));
         }
     }
 

@@ -86,6 +86,7 @@ public final class ExplainCommand extends Question {
         Reader reader = SourceFolders.reader(console.directory());
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, new ParameterOption(parameters).forSomeGroup(type));
+        Protocols.noteOverridden(protocol, console);
         Optional<Answer> nothing = VariationAccount.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();

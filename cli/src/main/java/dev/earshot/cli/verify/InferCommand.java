@@ -62,6 +62,7 @@ public final class InferCommand extends Question {
     protected Answer answer(Console console) throws InterruptedException {
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, parameters.forSomeGroup(type));
+        Protocols.noteOverridden(protocol, console);
         Optional<Answer> nothing = VariationAccount.nothingClaimed(protocol);
         if (nothing.isPresent()) {
             return nothing.get();

@@ -79,23 +79,47 @@ final class VariationAccount {
             if (counting.get(0).isAllowed()) {
                 List<Map<String, Integer>> grid =
                         counting.stream().map(Point::parameters).toList();
-                verifyFamily(grid.get(0));
+                verifyFamily(grid);
                 checkEach(grid, points);
             } else {
                 open().forEach(claim -> account.record(claim, Status.OUT_OF_SCOPE, "not claimed of these values"));
                 lines.append("  not checked: the other claims, which are not made for these values\n");
             }
         }
+        if (counting.stream().anyMatch(point -> point.finding() == Finding.EXPLORED)) {
+            Wording.uncheckedEnforcement(protocol.spec()).ifPresent(note -> lines.append("  note: " + note + "\n"));
+        }
         return answer.accounted(account, lines.toString());
     }
 
     /** One verification usually settles them all. What it refutes may still hold at the points. */
-    private void verifyFamily(Map<String, Integer> allowed) throws InterruptedException {
-        Report report = Interruption.possible(
-                verifier::cancel, () -> verifier.verify(protocol.withParameters(allowed), open()));
-        Accounting.of(report)
-                .entries(Status.HOLDS)
-                .forEach(claim -> account.record(claim.name(), Status.HOLDS, claim.why()));
+    private void verifyFamily(List<Map<String, Integer>> grid) throws InterruptedException {
+        for (Account.Entry claim : holding(protocol.withParameters(grid.get(0)), open())) {
+            if (claim.kind() != Account.Kind.REACHABLE || isReached(claim.name(), grid)) {
+                account.record(claim.name(), Status.HOLDS, claim.why());
+            } else {
+                String why = "was reached only with other values";
+                account.record(claim.name(), Status.UNDECIDED, why);
+                lines.append("  UNKNOWN outside the table: \"" + claim.name() + "\" " + why
+                        + "; --claim names the claims that count\n");
+            }
+        }
+    }
+
+    /** The witness for the family may have parameters outside the grid. */
+    private boolean isReached(String claim, List<Map<String, Integer>> grid) throws InterruptedException {
+        for (Map<String, Integer> values : grid) {
+            if (holding(protocol.withParameters(values).fixed(), Set.of(claim)).stream()
+                    .anyMatch(it -> it.name().equals(claim))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<Account.Entry> holding(Protocol<?> member, Set<String> claims) throws InterruptedException {
+        Report report = Interruption.possible(verifier::cancel, () -> verifier.verify(member, claims));
+        return Accounting.of(report).entries(Status.HOLDS);
     }
 
     /** A reachable claim needs one point, and the others all points. Ends at the first failure. */

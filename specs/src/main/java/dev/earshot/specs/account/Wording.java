@@ -45,6 +45,12 @@ public final class Wording {
                 .toList();
     }
 
+    /** The note of a search, which takes the assumptions for granted, if a condition is enforced. */
+    public static Optional<String> uncheckedEnforcement(Spec<?> spec) {
+        return spec.enforced()
+                .map(it -> "only verify checks that the enforced \"" + it.name() + "\" implies the assumptions");
+    }
+
     private static UnusedSpecifications unused(Protocol<?> protocol) {
         return new UnusedSpecifications(protocol.type(), protocol.rounds(), protocol.spec());
     }
