@@ -67,6 +67,7 @@ class EndlessCodeTest {
                   no claim was looked at: there was no lock-step cut
                   undecided: 1 instance had no decision of every process in time; try a longer --limit or another --timeout
                   a process had not come back from its code 5 s after it was told to stop; see whether each loop there has an end
+                  note: Endless has no claims, so nothing was checked
                   classes <hash>
                 RESULT instances=1 decided=0 undecided=1 refuted=0 rounds=0 held=0 untested=0
                 """);
