@@ -2,6 +2,7 @@ package dev.earshot.verifier.advice;
 
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -118,8 +119,8 @@ final class Dependence {
                 Optional.of(from));
         try {
             return Trace.execute(protocol, changed, claim).violation().isEmpty();
-        } catch (ProtocolException e) {
-            // a claim throws in the changed state, which mends nothing
+        } catch (ProtocolException | Lockstep.Unalterable e) {
+            // a claim throws in the changed state, or other messages are sent than were altered: neither mends
             return false;
         }
     }

@@ -42,7 +42,7 @@ class RandomProtocolsTest {
     @Tag("heavy")
     @Test
     void the_engines_agree_on_protocols_whose_premises_throw_or_whose_states_abound() throws Exception {
-        List<Long> seeds = List.of(6L, 203L, 465L, 533L, 649L, 662L, 1016L, 1045L, 1134L, 2088L);
+        List<Long> seeds = List.of(6L, 203L, 465L, 481L, 533L, 608L, 649L, 662L, 1016L, 1045L, 1134L, 2088L);
 
         Campaign campaign =
                 new Campaign(new Engines(), folder).run(i -> Subject.typed(seeds.get((int) i)), 0, seeds.size());
