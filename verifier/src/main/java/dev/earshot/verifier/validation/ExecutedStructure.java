@@ -28,7 +28,8 @@ public final class ExecutedStructure implements JavaValues.Filling {
     private static final int AROUND = 8;
 
     private final Executed executed;
-    private final Map<Sort.Values, TreeSet<Object>> met = new LinkedHashMap<>();
+    private final boolean marksGaps;
+    private final Map<Sort.Values, TreeSet<Object>> met;
     private final Map<Sort.Values, List<Object>> elements = new LinkedHashMap<>();
 
     /**
@@ -47,13 +48,18 @@ public final class ExecutedStructure implements JavaValues.Filling {
             HeardOfSets hearing,
             Map<Tense, List<List<Object>>> states) {}
 
-    private ExecutedStructure(Executed executed) {
+    private ExecutedStructure(Executed executed, Map<Sort.Values, TreeSet<Object>> met, boolean marksGaps) {
+        this.met = met;
+        this.marksGaps = marksGaps;
         this.executed = executed;
     }
 
     /** The structure. */
     public static Structure of(TransitionSystem system, Executed executed) {
-        ExecutedStructure encoding = new ExecutedStructure(executed);
+        return of(system, new ExecutedStructure(executed, new LinkedHashMap<>(), false));
+    }
+
+    private static Structure of(TransitionSystem system, ExecutedStructure encoding) {
         // once to meet all values, and once more when their order is known
         encoding.write(system, Structure.of(encoding.n()));
         encoding.met.forEach((sort, values) -> encoding.elements.put(sort, List.copyOf(values)));
@@ -62,6 +68,27 @@ public final class ExecutedStructure implements JavaValues.Filling {
         encoding.environment(system, builder);
         encoding.write(system, builder);
         return builder.build();
+    }
+
+    /** Structures for the places of one run, which number values alike and say nothing of what stands behind null. */
+    public static List<Structure> ofRun(TransitionSystem system, List<Executed> run) {
+        Map<Sort.Values, TreeSet<Object>> met = new LinkedHashMap<>();
+        run.forEach(place -> of(system, new ExecutedStructure(place, met, false)));
+        return run.stream()
+                .map(place -> common(
+                        of(system, new ExecutedStructure(place, met, false)),
+                        of(system, new ExecutedStructure(place, met, true))))
+                .toList();
+    }
+
+    private static Structure common(Structure one, Structure other) {
+        Structure.Builder both = one.withoutFunctions();
+        one.functions()
+                .forEach(function -> one.table(function)
+                        .forEach((at, value) -> other.valueOf(function, at)
+                                .filter(value::equals)
+                                .ifPresent(same -> both.set(function, at, same))));
+        return both.build();
     }
 
     private void sizes(TransitionSystem system, Structure.Builder builder) {
@@ -133,11 +160,11 @@ public final class ExecutedStructure implements JavaValues.Filling {
 
     @Override
     public Value random(Sort sort, Class<?> type) {
-        return Value.defaultOf(sort);
+        return marksGaps ? new Value.Int(-1) : Value.defaultOf(sort);
     }
 
     @Override
     public boolean coin() {
-        return false;
+        return marksGaps;
     }
 }

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -36,12 +37,23 @@ import java.util.stream.Stream;
  *
  * @param system read as if messages were altered, so that what arrives has functions of its own
  * @param growth what every round is proved to keep
+ * @param copies the functions of earlier states that were made so far
  */
-record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone> growth) {
+record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone> growth, Map<Function, Copy> copies) {
     private static final Set<Role> TIMELESS =
             Set.of(Role.INITIAL, Role.PARAMETER, Role.COORDINATOR, Role.RING, Role.UNSPECIFIED);
     private static final UnaryOperator<Term> NOW = term -> term;
     private static final String OF_OTHERS = "*";
+
+    LateMessages(TransitionSystem system, RoundRelation round, List<Monotone> growth) {
+        this(system, round, growth, new HashMap<>());
+    }
+
+    /**
+     * A function at an earlier moment: when a process last changed a field, or else when a receiver's message from a
+     * sender was sent. Those processes are its first arguments.
+     */
+    record Copy(Function original, OptionalInt field) {}
 
     /**
      * A state function never falls, or never rises; one without an order stays. This is transitive, so it holds of any
@@ -102,6 +114,11 @@ record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone>
         boolean isOfRound = sequent.functions().contains(Vocabulary.HEARD)
                 && sequent.hypotheses().containsAll(new Premises(system).at(round.index()));
         return !isOfRound ? late : with(late, Stream.concat(facts(), withHistory ? history() : Stream.empty()));
+    }
+
+    /** All that is assumed of earlier states. */
+    List<Term> premises() {
+        return Stream.concat(facts(), history()).toList();
     }
 
     /** Who has once sent to a process still does. The relation knows only of messages from such senders. */
@@ -191,7 +208,7 @@ record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone>
                     .allMatch(update -> update.value() == current(update));
             if (isSet != Literal.FALSE && isOurs) {
                 UnaryOperator<Term> then =
-                        term -> earlier(term, "@set:" + system.variables().indexOf(field), List.of(), p);
+                        term -> earlier(term, OptionalInt.of(system.variables().indexOf(field)), List.of(), p);
                 Term written = holds(field, update -> then.apply(arriving(update.value(), this::sent)));
                 Term unchanged = holds(field, update -> then.apply(current(update)));
                 facts.add(Terms.forAll(p, Terms.implies(isSet, Terms.and(written, Terms.not(unchanged)))));
@@ -222,11 +239,12 @@ record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone>
     }
 
     private Term sent(Term term) {
-        return earlier(term, "@sent", List.of(round.process()), round.sender());
+        return earlier(term, OptionalInt.empty(), List.of(round.process()), round.sender());
     }
 
     /** The term at an earlier moment, which is another one for each owner and each choice of the others. */
-    private static Term earlier(Term term, String mark, List<Term> others, Var owner) {
+    private Term earlier(Term term, OptionalInt field, List<Term> others, Var owner) {
+        String mark = field.isPresent() ? "@set:" + field.getAsInt() : "@sent";
         return replaced(term, new HashMap<>(), new HashMap<>(), (function, arguments) -> {
             if (TIMELESS.contains(function.role()) && function != Vocabulary.PHASE) {
                 return Terms.apply(function, arguments);
@@ -236,8 +254,10 @@ record LateMessages(TransitionSystem system, RoundRelation round, List<Monotone>
             all.addAll(isOwn ? List.of() : List.of(owner));
             all.addAll(arguments);
             String name = function.name() + mark + (isOwn || arguments.isEmpty() ? "" : OF_OTHERS);
-            return Terms.apply(
-                    Function.of(name, all.stream().map(Term::sort).toList(), function.result(), Role.ENVIRONMENT), all);
+            Function copy =
+                    Function.of(name, all.stream().map(Term::sort).toList(), function.result(), Role.ENVIRONMENT);
+            copies.put(copy, new Copy(function, field));
+            return Terms.apply(copy, all);
         });
     }
 

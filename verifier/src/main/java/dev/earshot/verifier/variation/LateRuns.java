@@ -53,6 +53,8 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
     private static final int RUNS_OF_A_SIZE = 200;
     private static final int PHASES = 6;
     private static final int VALUES = 3;
+    /** The premises on earlier states are evaluated in one of so many runs. */
+    private static final int SHARE = 20;
 
     private final Protocol<P> protocol;
     private final TransitionSystem system;
@@ -61,6 +63,7 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
     private final SplittableRandom random;
     private final Map<Integer, Integer> stale = new HashMap<>();
     private final Set<Integer> sizes = new TreeSet<>();
+    private final List<Assumed> assumed = new ArrayList<>();
     private int runs;
 
     /**
@@ -73,6 +76,11 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
         this.late = Set.copyOf(late);
         this.random = new SplittableRandom(seed);
         growth.forEach(each -> this.growth.put(each.text(), kept(each)));
+    }
+
+    /** Has the runs check what the proofs of a late round assume of earlier states. */
+    void evaluate(LateMessages messages, List<Term> premises) {
+        premises.forEach(premise -> assumed.add(new Assumed(messages, premise)));
     }
 
     /**
@@ -132,6 +140,10 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
         return Terms.forAll(p, Terms.implies(Terms.and(sameShape), monotone.between(p, term -> term, next)));
     }
 
+    private record Assumed(LateMessages messages, Term premise) {}
+
+    private record Sent(int round, Object message) {}
+
     private record RoundLink(int round, Pid sender, Pid receiver) {}
 
     private final class LateRun {
@@ -140,7 +152,9 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
         private final RecordedCoins coins = RecordedCoins.seeded(random.nextLong());
         private final double loss = random.nextDouble(0.6);
         private final double delay = random.nextDouble(0.2, 1);
-        private final Map<RoundLink, List<Object>> sent = new HashMap<>();
+        private final Map<RoundLink, List<Sent>> sent = new HashMap<>();
+        private final List<int[][]> sentIn = new ArrayList<>();
+        private final List<Executed> steps = new ArrayList<>();
         private final List<HeardOfSets> rounds = new ArrayList<>();
         private final Lockstep<P> run;
 
@@ -177,6 +191,9 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
                 throw broken(Obligations.DEFINEDNESS);
             }
             run.refuseSharing();
+            if (runs % SHARE == 0) {
+                checkPremises();
+            }
             runs++;
             sizes.add(run.n());
         }
@@ -185,15 +202,21 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
             int round = run.round() % instance.rounds().size();
             List<PidSet> sets = new ArrayList<>();
             List<Altered> old = new ArrayList<>();
+            int[][] origins = new int[run.n()][run.n()];
+            sentIn.add(origins);
             run.send();
             for (Pid p : PidSet.all(run.n())) {
                 PidSet heard = PidSet.empty();
                 for (Pid q : PidSet.all(run.n())) {
-                    Optional<Object> earlier =
+                    origins[p.index()][q.index()] = run.round();
+                    Optional<Sent> earlier =
                             late.contains(round) ? earlier(new RoundLink(round, q, p)) : Optional.empty();
                     if (random.nextDouble() >= loss) {
                         heard = heard.with(q);
-                        earlier.ifPresent(message -> old.add(new Altered(p, q, message)));
+                        earlier.ifPresent(it -> {
+                            old.add(new Altered(p, q, it.message()));
+                            origins[p.index()][q.index()] = it.round();
+                        });
                     }
                 }
                 sets.add(heard);
@@ -203,16 +226,16 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
         }
 
         /** Keeps the message of this phase, and perhaps gives a different one that was kept before. */
-        private Optional<Object> earlier(RoundLink link) {
-            List<Object> kept = sent.computeIfAbsent(link, any -> new ArrayList<>());
+        private Optional<Sent> earlier(RoundLink link) {
+            List<Sent> kept = sent.computeIfAbsent(link, any -> new ArrayList<>());
             Optional<Object> now = run.sent(link.sender(), link.receiver());
             if (now.isEmpty() && !kept.isEmpty()) {
                 throw broken(LateMessages.stillSends(instance.roundName(link.round())));
             }
-            now.ifPresent(kept::add);
+            now.ifPresent(message -> kept.add(new Sent(run.round(), message)));
             return now.isEmpty() || random.nextDouble() >= delay
                     ? Optional.empty()
-                    : Optional.of(drawn(kept)).filter(message -> !Content.same(message, now.get()));
+                    : Optional.of(drawn(kept)).filter(it -> !Content.same(it.message(), now.get()));
         }
 
         private void check(ClaimWatch<P> claims) {
@@ -223,17 +246,19 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
         }
 
         private void checkGrowth(List<List<Object>> before, HeardOfSets hearing) {
+            List<List<Object>> initial =
+                    steps.isEmpty() ? before : steps.get(0).states().get(Tense.NOW);
+            Executed executed = new Executed(
+                    instance.parameters(),
+                    (run.round() - 1) / instance.rounds().size(),
+                    start.coordination(),
+                    PidSet.all(run.n()),
+                    hearing,
+                    Map.of(Tense.INITIAL, initial, Tense.NOW, before, Tense.AFTER, state()));
+            steps.add(executed);
             Structure step;
             try {
-                step = ExecutedStructure.of(
-                        system,
-                        new Executed(
-                                instance.parameters(),
-                                (run.round() - 1) / instance.rounds().size(),
-                                start.coordination(),
-                                PidSet.all(run.n()),
-                                hearing,
-                                Map.of(Tense.NOW, before, Tense.AFTER, state())));
+                step = ExecutedStructure.of(system, executed);
             } catch (ArithmeticException e) {
                 // a structure holds no integer beyond long
                 return;
@@ -243,6 +268,25 @@ final class LateRuns<P extends RoundProcess<?, ?>> {
                     throw broken(text);
                 }
             });
+        }
+
+        private void checkPremises() {
+            List<Structure> starts;
+            try {
+                starts = ExecutedStructure.ofRun(system, steps);
+            } catch (ArithmeticException e) {
+                return;
+            }
+            for (Assumed each : assumed) {
+                EarlierStates states = new EarlierStates(each.messages(), starts, sentIn);
+                for (int r = each.messages().round().index();
+                        r < starts.size();
+                        r += system.rounds().size()) {
+                    if (states.refutes(each.premise(), r)) {
+                        throw broken("the premise " + each.premise());
+                    }
+                }
+            }
         }
 
         private List<List<Object>> state() {

@@ -195,6 +195,7 @@ public final class Lateness {
                             protocol, reading.read().orElseThrow(), session.system(), session.system(), ofAll.inTime())
                     .unaltered()
                     .run(reading.constants(), seed, cases, prover::isCancelled);
+            late.stream().map(ofAll::messages).forEach(each -> runs.evaluate(each, each.premises()));
             runs.execute(prover::isCancelled);
             notes.add(runs.note());
         }

@@ -419,6 +419,28 @@ class LatenessTest {
                                 + " is proved with late messages, but an executed run breaks it; please report it with the run, which shows late messages as altered\n");
     }
 
+    @Test
+    void runs_catch_a_false_premise_on_earlier_states() {
+        Protocol<Echoing> protocol =
+                Protocol.of(Echoing::new, (Spec<Echoing> spec) -> spec.assume(ValueFaults.atMostAltered(p -> p.n())));
+        TransitionSystem system = Reader.create().readLate(protocol).orElseThrow();
+        List<LateMessages.Monotone> untrue = LateMessages.Monotone.bothWays(system.variables().stream()
+                        .flatMap(field -> field.functions().stream())
+                        .filter(it -> it.name().equals("turning"))
+                        .findFirst()
+                        .orElseThrow())
+                .limit(1)
+                .toList();
+        LateMessages messages = new LateMessages(system, system.rounds().get(0), untrue);
+        LateRuns<Echoing> runs = new LateRuns<>(protocol, system, Set.of(0), List.of(), 1);
+        runs.evaluate(messages, messages.premises());
+
+        assertThatThrownBy(() -> runs.execute(() -> false))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("the premise")
+                .hasMessageContaining("turning@sent");
+    }
+
     static final class Startled extends Echoing {
         @Override
         boolean speaks() {
