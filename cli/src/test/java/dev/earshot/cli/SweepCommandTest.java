@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SweepCommandTest {
     @TempDir
@@ -47,6 +48,29 @@ class SweepCommandTest {
                 .contains(
                         "explored: EXPLORED n=3 values=2", "RESULT proved=0 explored=1 refuted=1 unknown=0 excluded=1");
         assertThat(ran.exit()).isZero();
+    }
+
+    @Tag("medium")
+    @Test
+    void a_state_must_be_reached_with_values_of_the_grid() throws IOException {
+        String claims =
+                "p.n() == 2 && p.adopt == 8 && p.decide >= 8); spec.reachable(\"nine\", g -> g.exists(p -> p.decide == 9)";
+
+        Ran outside = fractions(claims, "-P", "adopt=8", "-P", "decide=8");
+
+        assertThat(outside.out()).contains("\"nine\" was reached only with other values");
+        assertThat(outside.exit()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sample UniformVoting --n 2 --rounds 200",
+                "explore UniformVoting --n 2",
+                "explore UniformVoting --n 1 --inductive"
+            })
+    void a_search_says_that_it_takes_the_enforced_condition_on_trust(String line) {
+        assertThat(Ran.in(folder, line.split(" ")).out()).contains("only verify checks that the enforced");
     }
 
     @ParameterizedTest

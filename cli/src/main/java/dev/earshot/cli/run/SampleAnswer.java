@@ -61,6 +61,7 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, long seed, String under
                             : "what was not reached or exercised may be impossible; try more --rounds, or"
                                     + " another --n\n"));
         }
+        Wording.uncheckedEnforcement(protocol.spec()).ifPresent(note -> text.append("  note: " + note + "\n"));
         Account account = Account.of(protocol.spec());
         rows.forEach(row -> account.record(row.name(), row.status(), row.verdict()));
         return new Answer(Exit.HOLDS, text.toString(), data(rows, Optional.empty()), summary(rows, 0))
