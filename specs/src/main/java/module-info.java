@@ -8,6 +8,7 @@
 open module dev.earshot.specs {
     requires com.fasterxml.jackson.core;
     requires java.logging;
+    requires jdk.unsupported;
     requires static org.jspecify;
 
     exports dev.earshot.specs;
@@ -31,6 +32,10 @@ open module dev.earshot.specs {
             dev.earshot.cli,
             dev.earshot.verifier;
     exports dev.earshot.specs.types to
+            dev.earshot.cli,
+            dev.earshot.runtime,
+            dev.earshot.verifier;
+    exports dev.earshot.specs.values to
             dev.earshot.cli,
             dev.earshot.runtime,
             dev.earshot.verifier;

@@ -44,6 +44,14 @@ public final class Mailbox<M> implements Iterable<M> {
         return (M) bySender[sender];
     }
 
+    /** A mailbox with the process's own copy of each message. */
+    Mailbox<M> copied(ProcessHost.Boundary boundary, Object process) {
+        Mailbox<M> own = new Mailbox<>(whole);
+        Arrays.setAll(own.bySender, q -> boundary.copy(bySender[q], process));
+        own.size = size;
+        return own;
+    }
+
     /** The number of messages. */
     public int size() {
         return size;

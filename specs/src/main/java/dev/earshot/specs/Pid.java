@@ -49,6 +49,17 @@ public final class Pid {
     }
 
     @Override
+    public boolean equals(Object other) {
+        return this == other;
+    }
+
+    /** The index, so that a hash table of processes has the same order in every JVM. */
+    @Override
+    public int hashCode() {
+        return index;
+    }
+
+    @Override
     public String toString() {
         return "p" + index;
     }

@@ -1,5 +1,6 @@
 package dev.earshot.specs;
 
+import dev.earshot.specs.api.Internal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -20,6 +21,8 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
     private final P process;
     private final Round<Object>[] rounds;
     private int index;
+    /** Null if all values of the algorithm are immutable. */
+    private Boundary boundary;
 
     @SuppressWarnings("unchecked")
     private ProcessHost(P process) {
@@ -72,7 +75,12 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         Heartbeat.beat();
         it.initialising = true;
         try {
-            it.init(input);
+            if (boundary == null) {
+                it.init(input);
+            } else {
+                boundary.settle(it);
+                boundary.change(it, () -> it.init(boundary.copy(input, it)));
+            }
         } finally {
             it.initialising = false;
         }
@@ -102,6 +110,10 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
     /** Sends the current round's messages. */
     public void send(Outbox<Object> out) {
         Round<Object> round = rounds[index];
+        if (boundary != null) {
+            sendCopies(round, out);
+            return;
+        }
         switch (index) {
             case 0 -> round.send(out);
             case 1 -> round.send(out);
@@ -111,9 +123,31 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         }
     }
 
+    private void sendCopies(Round<Object> round, Outbox<Object> out) {
+        round.send(new Outbox<>() {
+            @Override
+            public void broadcast(Object message) {
+                out.broadcast(boundary.copy(message, process));
+            }
+
+            @Override
+            public void send(Pid to, Object message) {
+                out.send(to, boundary.copy(message, process));
+            }
+
+            @Override
+            public void sendEach(Term<Pid, Object> message) {
+                out.sendEach(q -> boundary.copy(message.of(q), process));
+            }
+        });
+    }
+
     /** Whether the process sees no use in waiting for more in the current round. */
     public boolean enough(Mailbox<Object> in) {
         Round<Object> round = rounds[index];
+        if (boundary != null) {
+            return round.enough(in.copied(boundary, process));
+        }
         return switch (index) {
             case 0 -> round.enough(in);
             case 1 -> round.enough(in);
@@ -133,12 +167,16 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         it.updating = true;
         try {
             Round<Object> round = rounds[index];
-            switch (index) {
-                case 0 -> round.update(in);
-                case 1 -> round.update(in);
-                case 2 -> round.update(in);
-                case 3 -> round.update(in);
-                default -> round.update(in);
+            if (boundary != null) {
+                boundary.change(it, () -> round.update(in.copied(boundary, it)));
+            } else {
+                switch (index) {
+                    case 0 -> round.update(in);
+                    case 1 -> round.update(in);
+                    case 2 -> round.update(in);
+                    case 3 -> round.update(in);
+                    default -> round.update(in);
+                }
             }
         } finally {
             it.updating = false;
@@ -175,7 +213,31 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
      * @throws NullPointerException if it gives null
      */
     public Optional<?> output() {
-        return Objects.requireNonNull(process.output(), "output() gives null; an empty Optional is nothing");
+        Optional<?> output =
+                Objects.requireNonNull(process.output(), "output() gives null; an empty Optional is nothing");
+        return boundary == null ? output : (Optional<?>) boundary.copy(output, process);
+    }
+
+    /**
+     * Keeps the mutable values of a process apart from all others.
+     *
+     * @hidden
+     */
+    @Internal
+    public interface Boundary {
+        /** A copy of a value that enters or leaves the process. */
+        Object copy(Object value, Object process);
+
+        /** Makes the state of the process what it would be after being stored and restored. */
+        void settle(Object process);
+
+        /** Runs a step that may change the state, and settles it. */
+        void change(Object process, Runnable step);
+
+        /** Puts this boundary around the process of a host. */
+        default void enclose(ProcessHost<?> host) {
+            host.boundary = this;
+        }
     }
 
     /** Where coin tosses come from: a seeded generator in a run, a record in a replay. */

@@ -7,7 +7,7 @@ package dev.earshot.specs;
  * <p>A round is an inner class of its process and has no state of its own.
  *
  * @param <M> the messages: records, enums, sealed interfaces of these, boxed numbers, or the algorithm's value type;
- *     immutable, never null
+ *     also collections and arrays of these, of which each receiver gets a copy; never null
  */
 public abstract class Round<M> {
     /** Called by subclasses. */

@@ -15,8 +15,9 @@ import java.util.Optional;
  * One process of an algorithm in the Heard-Of model.
  *
  * <p>A subclass declares the state of a process as its non-final fields, constants as final fields, and the rounds of
- * one phase as inner classes. Fields hold immutable values only: primitives, boxed numbers, enums, records, strings,
- * {@link Pid}, {@link PidSet}, {@link Optional} and {@link PidMap} of these, and the value type of the algorithm. The
+ * one phase as inner classes. Fields hold primitives, boxed numbers, enums, records, strings, {@link Pid},
+ * {@link PidSet}, the value type of the algorithm, and options, {@link PidMap}s, collections, arrays and helper objects
+ * of these. A final field whose content can change is state too. Engines copy what enters and leaves a process. The
  * phases repeat for ever.
  *
  * <p>Source of the model: B. Charron-Bost, A. Schiper, "The Heard-Of model: computing in distributed systems with

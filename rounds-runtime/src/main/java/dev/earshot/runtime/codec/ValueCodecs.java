@@ -78,6 +78,9 @@ final class ValueCodecs {
 
     private ValueCodec make(Place place) {
         ValueType type = place.type();
+        if (given.containsKey(type.raw())) {
+            return given.get(type.raw());
+        }
         if (type.isRaw()) {
             throw new ProtocolException(type + place.where()
                     + " is used without its type arguments, so that it is not known what is sent; give them");
@@ -125,7 +128,8 @@ final class ValueCodecs {
             case SEALED -> new Sum(type.permitted().stream().map(ValueType::raw).toArray(Class<?>[]::new), parts);
             case VARIABLE ->
                 throw new ProtocolException("it is not known what values " + type + place.where() + " has");
-            case OTHER -> given.containsKey(type.raw()) ? given.get(type.raw()) : other(place);
+            case OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, OTHER ->
+                given.containsKey(type.raw()) ? given.get(type.raw()) : other(place);
         };
     }
 

@@ -106,7 +106,7 @@ final class FrozenInputs {
             case MAP -> map(type, depth);
             case RECORD -> record(type, depth);
             case SEALED -> value(oneOf(type.permitted()), depth + 1);
-            case VARIABLE, OTHER -> throw new Failed();
+            case VARIABLE, OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, OTHER -> throw new Failed();
         };
     }
 

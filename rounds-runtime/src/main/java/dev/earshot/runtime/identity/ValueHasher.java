@@ -4,8 +4,11 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.ContentOrder;
+import dev.earshot.specs.values.Parts;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,12 +61,19 @@ final class ValueHasher {
             case PID_MAP -> list(type.content(), ((PidMap<?>) value).values(), depth);
             case LIST -> list(type.content(), (List<?>) value, depth);
             case MAP -> map(type.arguments(), (Map<?, ?>) value, depth);
-            case RECORD -> record(type, value, depth);
+            case OPTIONAL_NUMBER, COLLECTION, ARRAY -> list(type.content(), Arrays.asList(Parts.of(value)), depth);
+            case SET -> list(type.content(), Arrays.asList(ContentOrder.sorted(Parts.of(value), false)), depth);
+            case RECORD, OBJECT -> record(type, value, depth);
             case SEALED -> alternative(type, value, depth);
             // only in the state of a member without a journal
             case VARIABLE, OTHER ->
-                Kind.of(value.getClass()) == Kind.OTHER ? 0 : of(ValueType.of(value.getClass()), value, depth + 1);
+                isOpaque(Kind.of(value.getClass())) ? 0 : of(ValueType.of(value.getClass()), value, depth + 1);
         };
+    }
+
+    /** Values of these kinds count only where their type is declared. */
+    private static boolean isOpaque(Kind kind) {
+        return kind == Kind.OTHER || kind == Kind.OBJECT || kind == Kind.OPTIONAL_NUMBER || kind.isContainer();
     }
 
     private long text(String text) {
@@ -103,11 +113,14 @@ final class ValueHasher {
     }
 
     private long record(ValueType type, Object value, int depth) {
-        RecordClass access = RecordClass.of(type.raw());
+        @Nullable
+        Object[] parts = value instanceof Record
+                ? Parts.of(value)
+                : ObjectClass.of(type.raw()).parts(value);
         List<ValueType.Component> components = type.components();
         long hash = 1;
         for (int i = 0; i < components.size(); i++) {
-            hash = Dice.mix(hash, of(components.get(i).type(), access.get(value, i), depth + 1));
+            hash = Dice.mix(hash, of(components.get(i).type(), parts[i], depth + 1));
         }
         return hash;
     }

@@ -49,7 +49,7 @@ final class Decoding {
             case RECORD -> record(json, type);
             case SEALED -> alternative(json, type);
             case VARIABLE -> ofKind(json);
-            case VOID, LIST, MAP, OTHER -> {
+            case VOID, OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, LIST, MAP, OTHER -> {
                 if (type.raw() != Object.class && type.raw() != Comparable.class) {
                     throw unreadable(json, type);
                 }

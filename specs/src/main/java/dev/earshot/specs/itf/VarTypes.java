@@ -105,7 +105,7 @@ final class VarTypes {
             case RECORD -> union(List.of(type), values);
             case SEALED -> union(type.alternatives(), values);
             case VARIABLE -> union(classes(type.variable(), values), values);
-            case LIST, MAP, OTHER -> union(classes(values), values);
+            case OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, LIST, MAP, OTHER -> union(classes(values), values);
         };
     }
 
@@ -179,7 +179,7 @@ final class VarTypes {
         return switch (type.kind()) {
             case RECORD -> record(type, values);
             // these are written as #unserializable
-            case SEALED, LIST, MAP, OTHER -> new Type("OPAQUE");
+            case SEALED, OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, LIST, MAP, OTHER -> new Type("OPAQUE");
             default ->
                 nonNull(type, values.stream().filter(type.raw()::isInstance).toList());
         };

@@ -4,6 +4,11 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ObjectClass;
+import dev.earshot.specs.values.Container;
+import dev.earshot.specs.values.ContentOrder;
+import dev.earshot.specs.values.Parts;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
@@ -70,12 +75,6 @@ public final class Content {
             OptionalLong.class,
             OptionalDouble.class);
 
-    /** The JDK's immutable sets and maps. They are not compared by content, since it has no order. */
-    private static final Set<Class<?>> FIXED_OTHERS = Stream.of(
-                    Set.of(), Set.of(1), Map.of(), Map.of(1, 1), Map.of(1, 1, 2, 2))
-            .map(Object::getClass)
-            .collect(Collectors.toUnmodifiableSet());
-
     /** The maximum nesting depth; a deeper value is taken to be cyclic. */
     private static final int DEEPEST = 256;
 
@@ -127,11 +126,11 @@ public final class Content {
      * An object by its class and the keys of what it holds. The methods are written out because a record's generated
      * ones use method handles, which start slowly.
      */
-    private record Parts(Class<?> type, List<Object> keys) {
+    private record Composite(Object type, List<Object> keys) {
         @Override
         public boolean equals(Object other) {
             int size = keys.size();
-            if (!(other instanceof Parts parts) || type != parts.type || size != parts.keys.size()) {
+            if (!(other instanceof Composite parts) || !type.equals(parts.type) || size != parts.keys.size()) {
                 return false;
             }
             for (int i = 0; i < size; i++) {
@@ -181,10 +180,10 @@ public final class Content {
 
     private static Object composed(Object value, Walk walk) {
         if (value instanceof Optional<?> option) {
-            return new Parts(Optional.class, option.isPresent() ? List.of(key(option.get(), walk)) : List.of());
+            return new Composite(Optional.class, option.isPresent() ? List.of(key(option.get(), walk)) : List.of());
         }
         if (value instanceof PidMap<?> map) {
-            return new Parts(
+            return new Composite(
                     PidMap.class,
                     map.values().stream().map(each -> key(each, walk)).toList());
         }
@@ -194,10 +193,18 @@ public final class Content {
             for (int i = 0; i < list.size(); i++) {
                 keys[i] = key(keys[i], walk);
             }
-            keys[list.size()] = canBeAskedForNull(list);
-            return new Parts(value.getClass(), Arrays.asList(keys));
+            keys[list.size()] = Container.acceptsNull(list);
+            return new Composite(value.getClass(), Arrays.asList(keys));
         }
         Shape shape = SHAPES.get(value.getClass());
+        if (shape.obstacle() != null
+                && Parts.isComposite(value)
+                && (shape.change() != null || changeable(value) != null)) {
+            Object[] keys = Parts.of(value);
+            Arrays.setAll(keys, i -> key(keys[i], walk));
+            return new Composite(
+                    Container.isOne(value) ? Container.of(value).key() : value.getClass(), Arrays.asList(keys));
+        }
         if (shape.obstacle() != null) {
             throw refused(value, shape.obstacle());
         }
@@ -208,13 +215,13 @@ public final class Content {
         for (Field field : shape.fields()) {
             keys.add(key(read(field, value), walk));
         }
-        return new Parts(value.getClass(), keys);
+        return new Composite(value.getClass(), keys);
     }
 
     private static ProtocolException refused(Object value, String obstacle) {
         return new ProtocolException("a value of " + value.getClass().getName() + " in a state or a message " + obstacle
                 + ", so states cannot be told apart by what they hold; use primitives, boxed numbers, enums, strings,"
-                + " Pid, PidSet, Optional, records of these, and List.copyOf of these");
+                + " Pid, PidSet, Optional, and records, arrays and collections of these");
     }
 
     private static final ClassValue<Boolean> IMMUTABLE = new ClassValue<>() {
@@ -274,10 +281,8 @@ public final class Content {
             }
             return found;
         }
-        if (FIXED_OTHERS.contains(value.getClass()) && depth < DEEPEST) {
-            return value instanceof Map<?, ?> map
-                    ? changeable(List.of(List.copyOf(map.keySet()), List.copyOf(map.values())), depth + 1)
-                    : changeable(List.copyOf((Set<?>) value), depth + 1);
+        if (!(value instanceof Record) && Container.isOne(value) && !Parts.canChange(value) && depth < DEEPEST) {
+            return changeable(Arrays.stream(Parts.of(value)).toList(), depth + 1);
         }
         Shape shape = SHAPES.get(value.getClass());
         if (shape.change() != null || depth >= DEEPEST) {
@@ -291,20 +296,12 @@ public final class Content {
 
     /** Whether the value is, or holds, a process that is not among p0 … p(n-1). */
     static boolean namesBeyond(Object value, int n) {
-        if (value instanceof Pid pid) {
-            return pid.index() >= n;
-        }
-        if (value instanceof PidSet set) {
-            return set.bound() > n;
-        }
-        if (value instanceof Optional<?> option) {
-            return option.filter(content -> namesBeyond(content, n)).isPresent();
-        }
-        return value instanceof Record
-                && SHAPES.get(value.getClass()).fields().stream().anyMatch(field -> namesBeyond(read(field, value), n));
+        return Parts.any(
+                value,
+                part -> part instanceof Pid pid ? pid.index() >= n : part instanceof PidSet set && set.bound() > n);
     }
 
-    /** Whether a record of the value has null for a component. */
+    /** Whether a record, a collection, an array or a mutable object of the value has null for a part. */
     public static boolean holdsNull(Object value) {
         if (value instanceof PidMap<?> map) {
             return map.values().stream().anyMatch(Content::holdsNull);
@@ -312,20 +309,15 @@ public final class Content {
         if (value instanceof Optional<?> option) {
             return option.filter(Content::holdsNull).isPresent();
         }
+        if (!(value instanceof Record)
+                && Parts.isComposite(value)
+                && SHAPES.get(value.getClass()).change() != null) {
+            return Parts.any(value, Objects::isNull);
+        }
         return value instanceof Record
                 && SHAPES.get(value.getClass()).fields().stream()
                         .map(field -> read(field, value))
                         .anyMatch(part -> part == null || holdsNull(part));
-    }
-
-    /** Code can distinguish lists with equal content by whether a query for null throws. */
-    private static boolean canBeAskedForNull(List<?> list) {
-        try {
-            list.contains(null);
-            return true;
-        } catch (NullPointerException e) {
-            return false;
-        }
     }
 
     /** The keys of some values, in order. */
@@ -367,6 +359,12 @@ public final class Content {
             compared[0]++;
             return differ(list.toArray(), other.toArray(), depth, compared);
         }
+        if (!(left instanceof Record) && !isLeaf(left) && Container.isOne(left) && Container.isOne(right)) {
+            compared[0]++;
+            return left instanceof Map<?, ?> != right instanceof Map<?, ?>
+                    || left instanceof Set<?> != right instanceof Set<?>
+                    || differ(elements(left), elements(right), depth, compared);
+        }
         if (left == null || right == null || left.getClass() != right.getClass()) {
             return true;
         }
@@ -384,11 +382,22 @@ public final class Content {
                     : !Objects.deepEquals(left, right);
         }
         Shape shape = SHAPES.get(type);
+        if (shape.change() != null && Kind.of(type) == Kind.OBJECT && shape.comparesIdentity()) {
+            return differ(Parts.of(left), Parts.of(right), depth, compared);
+        }
         if (shape.change() != null) {
             return !shape.comparesIdentity() && sayTheyDiffer(left, right);
         }
         return shape.fields().stream()
                 .anyMatch(field -> differ(read(field, left), read(field, right), depth + 1, compared));
+    }
+
+    /** Sets and maps are equal in any order. */
+    private static Object[] elements(Object container) {
+        boolean isMap = container instanceof Map<?, ?>;
+        return isMap || container instanceof Set<?>
+                ? ContentOrder.sorted(Parts.of(container), isMap)
+                : Parts.of(container);
     }
 
     /** What an author's {@code equals} says; nothing is known if it throws. */
@@ -442,6 +451,9 @@ public final class Content {
         }
         if (c != Object.class && c != Record.class && !isEnum) {
             return changing(type, "is a " + c.getName() + ", which is not known to be immutable");
+        }
+        if (Kind.of(type) == Kind.OBJECT && ObjectClass.of(type).canChange()) {
+            return changing(type, "refers to a process");
         }
         return new Shape(fields, null, !isEnum && comparesIdentity(type));
     }

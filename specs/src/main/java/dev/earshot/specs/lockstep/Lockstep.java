@@ -10,6 +10,7 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.values.Uncopyable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -129,6 +130,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
             hosts.get(p).init(input);
         } catch (Throwable e) {
             Thrown.refuseOfMachine(e);
+            Uncopyable.rethrow(e);
             throw new ProtocolException(
                     protocol.name() + ".init of p" + p + " with input " + StateFields.show(input) + " threw "
                             + e.getClass().getSimpleName() + ": " + ProtocolException.message(e),
@@ -242,6 +244,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
 
     private StepException failed(String operation, int p, Throwable cause) {
         Thrown.refuseOfMachine(cause);
+        Uncopyable.rethrow(cause);
         return new StepException(protocol.name(), protocol.roundName(round), operation, Pid.of(p), round, cause);
     }
 

@@ -20,6 +20,7 @@ import dev.earshot.specs.loading.Specifications;
 import dev.earshot.specs.loading.StaleClasses;
 import dev.earshot.specs.loading.UnusedSpecifications;
 import dev.earshot.specs.types.ValueOrder;
+import dev.earshot.specs.values.Ownership;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -54,6 +55,9 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final Map<String, Integer> parameters;
     private final Inputs inputs;
     private final ValueOrder order;
+    /** Null if nothing needs to be copied. */
+    private final Ownership ownership;
+
     private final Spec<P> spec;
     private final boolean altered;
     private final Map<String, Object> remembering = new LinkedHashMap<>();
@@ -77,6 +81,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);
         this.order = new ValueOrder(type);
+        this.ownership = fields.ownership(type, rounds);
         this.spec = new Spec<>(rounds);
         Optional<Specification<? super P>> chosen =
                 specification.or(() -> Specifications.of(type).map(Protocol::<P>specification));
@@ -167,6 +172,8 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             String name = declared.get(i).getName();
             arguments[i] = parameters.get(name);
             if (arguments[i] == null) {
+                // no value would mend a field that is refused
+                StateFields.refuseFields(type);
                 throw new ProtocolException("parameter " + name + " of " + type.getSimpleName() + " has no value ("
                         + declared.get(i).getAnnotation(Parameter.class).value() + ")");
             }
@@ -343,7 +350,11 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     /** A new process at its place in a group of n, not yet initialised. */
     public ProcessHost<P> host(int n, Pid id, Coordinators coordinators, Coins coins) {
-        return ProcessHost.bind(maker.get(), n, id, coordinators, coins);
+        ProcessHost<P> host = ProcessHost.bind(maker.get(), n, id, coordinators, coins);
+        if (ownership != null) {
+            ownership.enclose(host);
+        }
+        return host;
     }
 
     /** The state of a process. */
@@ -396,6 +407,10 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
      */
     public boolean isAltered() {
         return altered;
+    }
+
+    boolean copies() {
+        return ownership != null;
     }
 
     MessageTypes.Resolved messages() {

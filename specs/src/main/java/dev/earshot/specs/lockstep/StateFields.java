@@ -4,7 +4,12 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.types.Place;
+import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.ContentOrder;
+import dev.earshot.specs.values.Ownership;
+import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.ValueNames;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
@@ -18,8 +23,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The state of a process: its non-final fields, in the order declared, then those it inherits. Gives copy, equality,
- * hash and text of a state from that list.
+ * The state of a process: its fields that are not final or whose content can change, in the order declared, then those
+ * it inherits. Gives copy, equality, hash and text of a state from that list. No copy shares a mutable object.
  *
  * @param <P> the process
  */
@@ -40,7 +45,13 @@ public final class StateFields<P> {
 
     private int reads;
 
-    private StateFields(List<Field> fields, List<Field> constants) {
+    /** Null if the types of all fields are immutable. */
+    private final Ownership ownership;
+
+    private StateFields(Class<?> type, List<Field> fields, List<Field> constants) {
+        Scope scope = Scope.of(type);
+        this.ownership =
+                fields.stream().anyMatch(field -> scope.field(field).isMutable()) ? new Ownership(type, fields) : null;
         this.fields = List.copyOf(fields);
         this.slots = fields.stream().map(StateField::new).toArray(StateField[]::new);
         this.open = Stream.concat(fields.stream(), constants.stream())
@@ -52,7 +63,7 @@ public final class StateFields<P> {
     /**
      * The state fields of a process class.
      *
-     * @throws ProtocolException if a field could be shared between processes or states: a mutable or unknown type, a
+     * @throws ProtocolException if a field could be shared between processes or states: an unknown type, a
      *     non-final static
      */
     public static <P extends RoundProcess<?, ?>> StateFields<P> of(Class<P> type) {
@@ -65,15 +76,32 @@ public final class StateFields<P> {
                     continue;
                 }
                 refuseShareable(field);
-                if (!Modifier.isFinal(field.getModifiers())) {
+                if (Modifier.isStatic(field.getModifiers())) {
+                    continue;
+                }
+                if (!Modifier.isFinal(field.getModifiers())
+                        || ValueType.of(field.getGenericType()).isMutable()) {
                     own.add(field);
-                } else if (!Modifier.isStatic(field.getModifiers())) {
+                } else {
                     constants.add(field);
                 }
             }
             fields.addAll(own);
         }
-        return new StateFields<>(fields, constants);
+        return new StateFields<>(type, fields, constants);
+    }
+
+    @SuppressWarnings("unchecked")
+    static void refuseFields(Class<?> type) {
+        of((Class<RoundProcess<?, ?>>) type);
+    }
+
+    /** What copies the values of a process with this state and these rounds; null if none is mutable. */
+    Ownership ownership(Class<?> type, List<Class<?>> rounds) {
+        if (ownership != null) {
+            return ownership;
+        }
+        return Scope.of(type).exchangesMutable(rounds) ? new Ownership(type, List.of()) : null;
     }
 
     /**
@@ -93,6 +121,10 @@ public final class StateFields<P> {
             }
             return;
         }
+        if (field.isSynthetic() && ValueType.of(field.getGenericType()).isMutable()) {
+            // a captured variable belongs to the code around the class
+            throw shareable(field, field.getType().getTypeName());
+        }
         String obstacle = obstacle(field.getGenericType());
         if (obstacle != null) {
             throw shareable(field, obstacle);
@@ -100,9 +132,10 @@ public final class StateFields<P> {
     }
 
     private static ProtocolException shareable(Field field, String obstacle) {
-        return new ProtocolException(named(field) + ": " + obstacle
-                + " could be shared between processes or states; use primitives, boxed numbers, enums, records of"
-                + " these, strings, Pid, PidSet, Optional, or the algorithm's value type");
+        return new ProtocolException(
+                named(field) + ": " + obstacle
+                        + " could be shared between processes or states; use numbers, strings, enums, Pid, PidSet, the algorithm's"
+                        + " value type, or a declared record, helper class, array, List, Set, Map, Optional, PidMap or Slots of these");
     }
 
     /**
@@ -113,6 +146,16 @@ public final class StateFields<P> {
      */
     void refuseShareable(P process) {
         for (StateField slot : open) {
+            if (ownership != null && fields.contains(slot.field())) {
+                Parts.any(slot.get(process), part -> {
+                    if (!Parts.isComposite(part) && Content.changeable(part) != null) {
+                        throw shareable(
+                                slot.field(), "a value of " + part.getClass().getTypeName());
+                    }
+                    return false;
+                });
+                continue;
+            }
             Object found = Content.changeable(slot.get(process));
             if (found != null) {
                 throw shareable(slot.field(), "a value of " + found.getClass().getTypeName());
@@ -120,7 +163,7 @@ public final class StateFields<P> {
         }
     }
 
-    /** The name of the type that is not immutable, or null. */
+    /** The name of the type that is neither immutable nor can be copied, or null. */
     static String obstacle(Type type) {
         return Place.of(ValueType.of(type))
                 .firstNamed(StateFields::mayChange)
@@ -130,7 +173,7 @@ public final class StateFields<P> {
 
     private static boolean mayChange(ValueType type) {
         return switch (type.kind()) {
-            case LIST, MAP, VOID -> true;
+            case VOID -> true;
             case OTHER -> type.raw() != Comparable.class;
             default -> false;
         };
@@ -150,8 +193,12 @@ public final class StateFields<P> {
         return fields;
     }
 
-    /** The values of the fields; primitives are boxed. */
+    /** The values of the fields; primitives are boxed, and mutable values are copied. */
     public Object[] values(P process) {
+        return ownership == null ? held(process) : ownership.snapshot(process);
+    }
+
+    private Object[] held(P process) {
         Object[] values = new Object[slots.length];
         MethodHandle all = reader;
         if (all == null) {
@@ -184,6 +231,10 @@ public final class StateFields<P> {
 
     /** Sets the fields to such values. */
     public void restore(P process, Object[] values) {
+        if (ownership != null) {
+            ownership.restore(process, values);
+            return;
+        }
         for (int i = 0; i < slots.length; i++) {
             slots[i].set(process, values[i]);
         }
@@ -191,6 +242,10 @@ public final class StateFields<P> {
 
     /** Copies the state of one process to another. */
     public void copy(P from, P to) {
+        if (ownership != null) {
+            ownership.transfer(from, to);
+            return;
+        }
         MethodHandle all = copier;
         if (all == null) {
             all = copier(0, slots.length);
@@ -231,9 +286,11 @@ public final class StateFields<P> {
 
     /** The first field whose content is known to differ from the corresponding given value. */
     public Optional<String> firstDifference(P process, Object[] values) {
-        Object[] now = values(process);
+        Object[] now = held(process);
         for (int i = 0; i < now.length; i++) {
-            if (now[i] != values[i] && Content.differ(now[i], values[i])) {
+            if (now[i] != values[i]
+                    && (Content.differ(now[i], values[i])
+                            || ownership != null && ContentOrder.compare(now[i], values[i]) != 0)) {
                 return Optional.of(slots[i].field().getName());
             }
         }
@@ -273,7 +330,7 @@ public final class StateFields<P> {
             return "-";
         }
         try {
-            return String.valueOf(value.toString());
+            return ValueNames.of(value, StateFields::show);
         } catch (Throwable e) {
             Thrown.refuseOfMachine(e);
             return value.getClass().getSimpleName() + "(its toString() threw "

@@ -4,10 +4,35 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import java.math.BigInteger;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.Stack;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.Vector;
 
 /** The kinds of value types. A primitive type and its box are of one kind. */
 public enum Kind {
@@ -27,15 +52,23 @@ public enum Kind {
     /** An enum, also one whose constants have bodies. */
     ENUM,
     OPTIONAL,
+    /** {@code OptionalInt}, {@code OptionalLong} or {@code OptionalDouble}. */
+    OPTIONAL_NUMBER,
     PID_MAP,
     LIST,
+    SET,
     MAP,
+    /** A queue, or a collection that is not declared as a list or a set. */
+    COLLECTION,
+    ARRAY,
     RECORD,
+    /** A concrete class of the author that {@link ObjectClass} can take apart, or {@code BitSet}. */
+    OBJECT,
     /** A sealed interface or class other than an enum. */
     SEALED,
     /** A type variable without an argument: the algorithm's own, or one of a raw type. */
     VARIABLE,
-    /** Any other class, or an array. The model knows nothing of its values. */
+    /** Any other class. The model knows nothing of its values. */
     OTHER;
 
     private static final Map<Class<?>, Kind> KNOWN = new HashMap<>();
@@ -56,8 +89,14 @@ public enum Kind {
         PID_SET.has(PidSet.class);
         OPTIONAL.has(Optional.class);
         PID_MAP.has(PidMap.class);
-        LIST.has(List.class);
-        MAP.has(Map.class);
+        OPTIONAL_NUMBER.has(OptionalInt.class, OptionalLong.class, OptionalDouble.class);
+        LIST.has(List.class, ArrayList.class, LinkedList.class, Stack.class, Vector.class);
+        SET.has(Set.class, HashSet.class, LinkedHashSet.class, EnumSet.class);
+        SET.has(SortedSet.class, NavigableSet.class, TreeSet.class);
+        MAP.has(Map.class, HashMap.class, LinkedHashMap.class, EnumMap.class);
+        MAP.has(SortedMap.class, NavigableMap.class, TreeMap.class);
+        COLLECTION.has(Collection.class, Queue.class, Deque.class, ArrayDeque.class, PriorityQueue.class);
+        OBJECT.has(BitSet.class);
     }
 
     private static final ClassValue<Kind> OF_CLASS = new ClassValue<>() {
@@ -66,7 +105,11 @@ public enum Kind {
             if (Enum.class.isAssignableFrom(type) && type != Enum.class) {
                 return ENUM;
             }
-            return KNOWN.getOrDefault(type, type.isRecord() ? RECORD : type.isSealed() ? SEALED : OTHER);
+            Kind known = type.isArray() ? ARRAY : KNOWN.get(type);
+            if (known != null) {
+                return known;
+            }
+            return type.isRecord() ? RECORD : type.isSealed() ? SEALED : ObjectClass.accepts(type) ? OBJECT : OTHER;
         }
     };
 
@@ -74,6 +117,11 @@ public enum Kind {
         for (Class<?> type : classes) {
             KNOWN.put(type, this);
         }
+    }
+
+    /** Whether the values are collections, maps or arrays. */
+    public boolean isContainer() {
+        return this == LIST || this == SET || this == MAP || this == COLLECTION || this == ARRAY;
     }
 
     /** Whether the values are whole numbers. A character is none. */
@@ -97,7 +145,7 @@ public enum Kind {
         };
     }
 
-    /** The kind of a declared class, or of the class of a value. The classes that implement lists and maps are other. */
+    /** The kind of a declared class, or of the class of a value. The JDK's private collection classes are other. */
     public static Kind of(Class<?> type) {
         return OF_CLASS.get(type);
     }

@@ -49,15 +49,16 @@ public final class Place {
         return path().isEmpty() ? "" : " (at " + path() + ")";
     }
 
-    /** The places directly inside: components, permitted subtypes, and the contents of options, lists and maps. */
+    /** The places directly inside: components, permitted subtypes, and the contents of options and containers. */
     public List<Place> parts() {
         return switch (type.kind()) {
-            case RECORD ->
+            case RECORD, OBJECT ->
                 type.components().stream()
                         .map(each -> new Place(this, type.raw().getSimpleName() + "." + each.name(), each.type()))
                         .toList();
             case SEALED -> inside(type.permitted());
-            case OPTIONAL, PID_MAP, LIST, MAP -> inside(type.arguments());
+            case OPTIONAL_NUMBER -> inside(List.of(type.content()));
+            case OPTIONAL, PID_MAP, LIST, SET, MAP, COLLECTION, ARRAY -> inside(type.arguments());
             default -> List.of();
         };
     }
@@ -88,7 +89,7 @@ public final class Place {
 
     /** Whether the parts come from a declaration, and not just from the arguments. Only such a type can hold itself. */
     private boolean isDeclared() {
-        return type.kind() == Kind.RECORD || type.kind() == Kind.SEALED;
+        return type.kind() == Kind.RECORD || type.kind() == Kind.OBJECT || type.kind() == Kind.SEALED;
     }
 
     /** The first place at which a type holds itself, with the same arguments or with larger ones. */
@@ -115,7 +116,7 @@ public final class Place {
 
     private List<Place> named() {
         ValueType declaration = ValueType.of(type.raw());
-        if (type.kind() == Kind.VARIABLE || type.equals(declaration)) {
+        if (type.kind() == Kind.VARIABLE || type.kind() == Kind.ARRAY || type.equals(declaration)) {
             return type.kind() == Kind.SEALED ? inside(declarations(type.permitted())) : parts();
         }
         List<ValueType> named = new ArrayList<>(type.arguments());

@@ -6,13 +6,14 @@ import java.lang.reflect.Field;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.TypeVariable;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Resolves the types that a process class declares or inherits: of its fields, input, output and messages. */
 public final class Scope {
     private final Map<TypeVariable<?>, ValueType> bindings;
 
-    private Scope(Class<?> type, Map<TypeVariable<?>, ValueType> known) {
+    Scope(Class<?> type, Map<TypeVariable<?>, ValueType> known) {
         bindings = new HashMap<>(known);
         for (Class<?> c = type; c != null; c = c.getSuperclass()) {
             if (c.getGenericSuperclass() instanceof ParameterizedType generic) {
@@ -48,6 +49,15 @@ public final class Scope {
     /** The type of outputs. */
     public ValueType output() {
         return ValueType.of(RoundProcess.class.getTypeParameters()[1], bindings);
+    }
+
+    /** Whether the input, the output or the messages of one of these rounds are {@linkplain ValueType#isMutable mutable}. */
+    public boolean exchangesMutable(List<Class<?>> rounds) {
+        boolean mutable = input().isMutable() || output().isMutable();
+        for (Class<?> round : rounds) {
+            mutable |= message(round).isMutable();
+        }
+        return mutable;
     }
 
     /** The type of the messages of a round of the process. */

@@ -2,8 +2,10 @@ package dev.earshot.specs.types;
 
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.RoundProcess;
+import java.lang.reflect.Array;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,10 +81,23 @@ public final class ValueOrder {
             }
             case OPTIONAL -> ((Optional<?>) value).ifPresent(it -> collect(type.content(), it, values));
             case PID_MAP -> ((PidMap<?>) value).values().forEach(it -> collect(type.content(), it, values));
-            case LIST -> ((List<?>) value).forEach(it -> collect(type.content(), it, values));
+            case LIST, SET, COLLECTION -> ((Collection<?>) value).forEach(it -> collect(type.content(), it, values));
+            case MAP ->
+                ((Map<?, ?>) value).forEach((key, it) -> {
+                    collect(type.arguments().get(0), key, values);
+                    collect(type.arguments().get(1), it, values);
+                });
+            case ARRAY -> {
+                for (int i = 0; i < Array.getLength(value); i++) {
+                    collect(type.content(), Array.get(value, i), values);
+                }
+            }
             case SEALED -> type.alternatives().forEach(each -> collect(each, value, values));
-            case RECORD -> {
-                @Nullable Object[] parts = RecordClass.of(type.raw()).parts(value);
+            case RECORD, OBJECT -> {
+                @Nullable
+                Object[] parts = value instanceof Record
+                        ? RecordClass.of(type.raw()).parts(value)
+                        : ObjectClass.of(type.raw()).parts(value);
                 for (int i = 0; i < parts.length; i++) {
                     collect(type.components().get(i).type(), parts[i], values);
                 }

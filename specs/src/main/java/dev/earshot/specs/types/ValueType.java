@@ -12,6 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,11 @@ public final class ValueType {
             return of(wildcard.getUpperBounds()[0], bindings);
         }
         Class<?> raw = erased(type);
+        if (raw.isArray()) {
+            Type element =
+                    type instanceof GenericArrayType array ? array.getGenericComponentType() : raw.getComponentType();
+            return new ValueType(raw, null, List.of(of(element, bindings)));
+        }
         List<ValueType> arguments = type instanceof ParameterizedType generic
                 ? all(generic.getActualTypeArguments(), bindings)
                 : all(raw.getTypeParameters(), Map.of());
@@ -98,19 +105,32 @@ public final class ValueType {
         return Objects.requireNonNull(variable, "not a type variable");
     }
 
-    /** One argument for each type parameter of the class. */
+    /** One argument for each type parameter of the class; of an array, the type of its elements. */
     public List<ValueType> arguments() {
         return arguments;
     }
 
-    /** What an option, a list or a map of processes holds. */
+    /** What an option, a collection, an array or a map of processes holds. */
     public ValueType content() {
+        if (kind == Kind.OPTIONAL_NUMBER) {
+            return of(raw == OptionalInt.class ? int.class : raw == OptionalLong.class ? long.class : double.class);
+        }
         return arguments.get(0);
+    }
+
+    /** Whether it names a collection, an array or an object that can change, so that its values must be copied. */
+    public boolean isMutable() {
+        return !raw.isPrimitive()
+                && Place.of(this).firstNamed(ValueType::canChange).isPresent();
+    }
+
+    private boolean canChange() {
+        return kind.isContainer() || (kind == Kind.OBJECT && ObjectClass.of(raw).canChange());
     }
 
     /** Whether the class has type parameters and is used without arguments. */
     public boolean isRaw() {
-        return !arguments.isEmpty() && equals(of(raw));
+        return !arguments.isEmpty() && kind != Kind.ARRAY && equals(of(raw));
     }
 
     /** The constants in their order, which may be none; for {@link Kind#ENUM} only. */
@@ -121,14 +141,16 @@ public final class ValueType {
                 .toList();
     }
 
-    /** The components in their order; for {@link Kind#RECORD} only. {@link RecordClass} reads and makes the values. */
+    /** The components in their order; for {@link Kind#RECORD} and {@link Kind#OBJECT} only. */
     public List<Component> components() {
         List<Component> known = components;
         if (known == null) {
             Map<TypeVariable<?>, ValueType> bindings = bindings();
-            known = Arrays.stream(raw.getRecordComponents())
-                    .map(each -> new Component(each.getName(), of(each.getGenericType(), bindings)))
-                    .toList();
+            known = kind == Kind.OBJECT
+                    ? ObjectClass.of(raw).components(new Scope(raw, bindings))
+                    : Arrays.stream(raw.getRecordComponents())
+                            .map(each -> new Component(each.getName(), of(each.getGenericType(), bindings)))
+                            .toList();
             components = known;
         }
         return known;
@@ -205,6 +227,9 @@ public final class ValueType {
     public String toString() {
         if (variable != null) {
             return variable.getName();
+        }
+        if (kind == Kind.ARRAY && !isOvergrown()) {
+            return content() + "[]";
         }
         return arguments.isEmpty() || isOvergrown() || isRaw()
                 ? raw.getTypeName()

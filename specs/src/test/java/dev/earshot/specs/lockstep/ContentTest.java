@@ -182,26 +182,28 @@ class ContentTest {
     void what_is_not_known_to_be_immutable_is_refused() {
         assertThatThrownBy(() -> Content.key(new Numbers(1)))
                 .hasMessageContaining("is a java.util.HashSet, which is not known to be immutable");
-        assertThatThrownBy(() -> Content.key(new Changing()))
-                .isInstanceOf(ProtocolException.class)
-                .hasMessage(
-                        "a value of " + Changing.class.getName() + " in a state or a message has a field that is not"
-                                + " final, value, so states cannot be told apart by what they hold; use primitives, boxed numbers,"
-                                + " enums, strings, Pid, PidSet, Optional, records of these, and List.copyOf of these");
+
         assertThatThrownBy(() -> Content.key(new Itself())).hasMessageContaining("has no equals but that of Object");
-        assertThatThrownBy(() -> Content.key(new int[0])).hasMessageContaining("is not known to be immutable");
+
         assertThatThrownBy(() -> Content.key(Optional.of(List.of(new StringBuilder()))))
                 .hasMessageContaining("a value of java.lang.StringBuilder");
-        for (List<Integer> list : List.<List<Integer>>of(
-                new ArrayList<>(),
-                Arrays.asList(1, 2),
-                Collections.unmodifiableList(new ArrayList<>()),
-                new ArrayList<>(List.of(1, 2)).subList(0, 1))) {
-            assertThatThrownBy(() -> Content.key(list))
-                    .hasMessageContaining(list.getClass().getName())
-                    .hasMessageContaining("is not known to be immutable");
-        }
-        assertThatThrownBy(() -> Content.key(Counter.ONLY)).hasMessageContaining("a field that is not final, count");
+        assertThatThrownBy(() -> Content.key(Counter.ONLY))
+                .isInstanceOf(ProtocolException.class)
+                .hasMessage(
+                        "a value of " + Counter.class.getName()
+                                + " in a state or a message has a field that is not final, count, so states cannot be told apart by what they hold; use primitives, boxed numbers, enums, strings, Pid, PidSet, Optional, and records, arrays and collections of these");
+    }
+
+    @Test
+    void the_key_of_a_mutable_value_is_of_its_content_at_that_time() {
+        Changing[] value = {new Changing()};
+        Object before = Content.key(value);
+
+        value[0].value++;
+
+        assertThat(before)
+                .isEqualTo(Content.key(new Changing[] {new Changing()}))
+                .isNotEqualTo(Content.key(value));
     }
 
     enum Counter {

@@ -383,7 +383,7 @@ class SharedStateTest {
         assertThat(Sampler.of(reading, 2).runs(1).sample().failure()).isEmpty();
     }
 
-    record Note(int[] values) {}
+    record Note(StringBuilder text) {}
 
     /** Sends what can be changed; in its second round a process does so. */
     static final class Scribbling extends RoundProcess<Integer, Integer> {
@@ -419,19 +419,19 @@ class SharedStateTest {
         final class Write extends Round<Note> {
             @Override
             public void send(Outbox<Note> out) {
-                Note note = new Note(new int[] {x});
+                Note note = new Note(new StringBuilder());
                 out.sendEach(q -> note);
             }
 
             @Override
             public void update(Mailbox<Note> in) {
-                x = in.any().values()[0]++;
+                x = in.any().text().append(x).length();
             }
         }
     }
 
     @Test
-    void a_message_that_a_receiver_changes_is_refused_and_one_that_could_be_changed_is_not() {
+    void a_receiver_must_not_change_a_message_that_cannot_be_copied() {
         Lockstep<Scribbling> run = Lockstep.start(Protocol.of(Scribbling::new), List.of(1, 2));
         run.step(HeardOfSets.complete(2));
 

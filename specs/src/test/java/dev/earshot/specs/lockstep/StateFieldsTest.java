@@ -216,11 +216,11 @@ class StateFieldsTest {
     }
 
     static final class WithArray extends Plain<Integer> {
-        int[] values;
+        StringBuilder[] values;
     }
 
     static final class WithList extends Plain<Integer> {
-        List<Integer> values;
+        List<StringBuilder> values;
     }
 
     static final class WithBuilder extends Plain<Integer> {
@@ -228,7 +228,7 @@ class StateFieldsTest {
     }
 
     static final class WithFinalList extends Plain<Integer> {
-        final List<Integer> values = List.of();
+        final List<StringBuilder> values = List.of();
     }
 
     static final class WithStatic extends Plain<Integer> {
@@ -238,17 +238,17 @@ class StateFieldsTest {
     record Holder<T>(Optional<T> content) {}
 
     static final class WithNestedRecord extends Plain<Integer> {
-        Holder<List<Integer>> holder;
+        Holder<List<StringBuilder>> holder;
     }
 
     static final class WithMutableRecord extends Plain<Integer> {
-        Pair<Integer, int[]> pair;
+        Pair<Integer, StringBuilder[]> pair;
     }
 
     sealed interface Loose {}
 
     static final class Mutable implements Loose {
-        int x;
+        StringBuilder x;
     }
 
     static final class WithLooseAlternative extends Plain<Integer> {
@@ -274,19 +274,19 @@ class StateFieldsTest {
         return new Refused(
                 type,
                 "field " + field + " of " + type.getName() + ": " + obstacle
-                        + " could be shared between processes or states; use primitives, boxed numbers, enums, records"
-                        + " of these, strings, Pid, PidSet, Optional, or the algorithm's value type");
+                        + " could be shared between processes or states; use numbers, strings, enums, Pid, PidSet, the algorithm's"
+                        + " value type, or a declared record, helper class, array, List, Set, Map, Optional, PidMap or Slots of these");
     }
 
     private static Stream<Refused> refused() {
         return Stream.of(
-                shareable(WithArray.class, "values", "int[]"),
-                shareable(WithList.class, "values", "java.util.List"),
+                shareable(WithArray.class, "values", "java.lang.StringBuilder"),
+                shareable(WithList.class, "values", "java.lang.StringBuilder"),
                 shareable(WithBuilder.class, "text", "java.lang.StringBuilder"),
-                shareable(WithFinalList.class, "values", "java.util.List"),
-                shareable(WithNestedRecord.class, "holder", "java.util.List"),
-                shareable(WithMutableRecord.class, "pair", "int[]"),
-                shareable(WithLooseAlternative.class, "loose", Mutable.class.getName()),
+                shareable(WithFinalList.class, "values", "java.lang.StringBuilder"),
+                shareable(WithNestedRecord.class, "holder", "java.lang.StringBuilder"),
+                shareable(WithMutableRecord.class, "pair", "java.lang.StringBuilder"),
+                shareable(WithLooseAlternative.class, "loose", "java.lang.StringBuilder"),
                 shareable(WithObject.class, "anything", "java.lang.Object"),
                 shareable(WithWildcard.class, "anything", "java.lang.Object"),
                 new Refused(
@@ -353,7 +353,7 @@ class StateFieldsTest {
         }
     }
 
-    static final class HoldsArray extends Open<int[]> {
+    static final class HoldsArray extends Open<Object> {
         HoldsArray() {
             super(null);
         }

@@ -65,7 +65,7 @@ class ValueTypeTest {
             Slots<Boolean> slots,
             Optional<? extends Sign> wildcard,
             Pair raw,
-            PidMap<Pair<Integer, Optional<int[]>>> array) {}
+            PidMap<Pair<Integer, Optional<Thread[]>>> array) {}
 
     abstract static class Base<T, U> extends RoundProcess<Optional<T>, U> {
         abstract class Says<M> extends Round<Pair<M, T>> {}
@@ -136,7 +136,7 @@ class ValueTypeTest {
                 .first(type -> type.kind() == Kind.OTHER)
                 .orElseThrow();
 
-        assertThat(found.type() + found.where()).isEqualTo("int[] (at Pair.second)");
+        assertThat(found.type() + found.where()).isEqualTo("java.lang.Thread (at Pair.second)");
     }
 
     @Test

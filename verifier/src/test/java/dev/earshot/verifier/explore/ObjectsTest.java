@@ -13,6 +13,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.answer.ClaimResult;
+import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ class ObjectsTest {
 
         @Override
         void hear(Mailbox<List<Integer>> in) {
-            in.forEach(message -> message.set(0, 1));
+            in.forEach(message -> got = message.set(0, 7));
         }
     }
 
@@ -116,8 +117,6 @@ class ObjectsTest {
 
     static Stream<Arguments> changing() {
         return Stream.of(
-                Arguments.of(Protocol.of(SendsList::new), ArrayList.class, "is not known to be immutable"),
-                Arguments.of(Protocol.of(KeepsAnything::new), ArrayList.class, "is not known to be immutable"),
                 Arguments.of(
                         Protocol.of(SendsBag::new),
                         Bag.class,
@@ -134,7 +133,22 @@ class ObjectsTest {
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("a value of " + type.getName() + " in a state or a message " + obstacle
                         + ", so states cannot be told apart by what they hold; use primitives, boxed numbers, enums,"
-                        + " strings, Pid, PidSet, Optional, records of these, and List.copyOf of these");
+                        + " strings, Pid, PidSet, Optional, and records, arrays and collections of these");
+    }
+
+    @Test
+    void a_mutable_value_is_copied_if_its_type_is_declared_and_refused_otherwise() {
+        ExplorationOptions options = ExplorationOptions.of(2).withRounds(2);
+
+        Protocol<SendsList> overwriting = Protocol.of(
+                SendsList::new,
+                spec -> spec.invariant("nobody sees what another wrote", g -> g.forAll(p -> p.got != 7)));
+
+        assertThat(Explorer.explore(overwriting, options))
+                .isInstanceOfAny(Exploration.Holds.class, Exploration.NotRefuted.class);
+        assertThatThrownBy(() -> Explorer.explore(Protocol.of(KeepsAnything::new), options))
+                .hasMessage(
+                        "a value of java.util.ArrayList in a state or a message can change, and is not copied, since no declared type says so; declare it with its type, or use an immutable value");
     }
 
     /** Can be changed by reflection only. */

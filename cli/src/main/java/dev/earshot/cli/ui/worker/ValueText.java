@@ -108,7 +108,7 @@ final class ValueText {
             case ENUM, RECORD -> named(List.of(type));
             case SEALED -> named(type.alternatives());
             case VOID -> oneOf(List.of("-"));
-            case MAP, OTHER -> {
+            case OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, MAP, OTHER -> {
                 if (!type.raw().isAssignableFrom(Integer.class)) {
                     throw new IllegalArgumentException("values of " + type + " cannot be read from text");
                 }

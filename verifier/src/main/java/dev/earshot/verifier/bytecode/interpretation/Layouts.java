@@ -140,7 +140,7 @@ final class Layouts {
             case RECORD -> product(name, place, owner);
             case SEALED -> choice(name, place, owner);
             case FLOAT, DOUBLE -> throw Instructions.floating();
-            case CHAR, VOID, LIST, MAP, OTHER ->
+            case CHAR, VOID, OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, LIST, MAP, OTHER ->
                 throw new Unreadable("type " + type.raw().getTypeName() + place.where()
                         + " cannot be kept in a proof; use numbers, enums, records, Optional, Pid or a type variable");
         };

@@ -2,9 +2,13 @@ package dev.earshot.verifier.explore.state;
 
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.StateFields;
+import dev.earshot.specs.values.Aliases;
+import dev.earshot.specs.values.Container;
+import dev.earshot.specs.values.Parts;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,6 +29,11 @@ public final class LocalStates {
     /** The number of the state with these field values. */
     public synchronized int id(Object[] state) {
         Object key = Content.keys(state);
+        List<Integer> aliases = Aliases.pattern(state);
+        if (!aliases.isEmpty()) {
+            // the next update may be refused in this state, and not in an equal one without aliases
+            key = Map.entry(key, aliases);
+        }
         Integer known = ids.get(key);
         if (known != null) {
             return known;
@@ -34,8 +43,20 @@ public final class LocalStates {
         }
         values[size] = state;
         ids.put(key, size);
-        bytes += Memory.OF_ENTRY + (long) state.length * Memory.OF_VALUE;
+        bytes += Memory.OF_ENTRY + (state.length + elements(state)) * Memory.OF_VALUE;
         return size++;
+    }
+
+    /** The number of values in collections and arrays, at any depth. */
+    public static long elements(Object... values) {
+        long count = 0;
+        for (Object value : values) {
+            if (Parts.isComposite(value)) {
+                Object[] parts = Parts.of(value);
+                count += elements(parts) + (Container.isOne(value) || Parts.canChange(value) ? parts.length + 2 : 0);
+            }
+        }
+        return count;
     }
 
     /** The approximate size of the states in bytes. */

@@ -3,9 +3,8 @@ package dev.earshot.verifier.explore.step;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.explore.state.Refinement;
-import java.util.Optional;
 
 /** Process identities in states and messages, which would have to be renamed with the processes. */
 final class Identities {
@@ -20,10 +19,8 @@ final class Identities {
         if (value instanceof Pid || value instanceof PidSet || value instanceof PidMap) {
             throw new Refinement(Refinement.What.NO_SYMMETRY, "states or messages name processes");
         }
-        if (value instanceof Optional<?> option) {
-            option.ifPresent(Identities::refuse);
-        } else if (value instanceof Record) {
-            for (Object part : RecordClass.of(value.getClass()).parts(value)) {
+        if (Parts.isComposite(value)) {
+            for (Object part : Parts.of(value)) {
                 refuse(part);
             }
         }

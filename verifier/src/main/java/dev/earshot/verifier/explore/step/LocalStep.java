@@ -88,6 +88,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private final VectorTable triedPicks;
 
     private final int[] sorted;
+    private final Uncopied uncopied;
 
     /** @param values how values are permuted, to try whether they are alike, or null */
     private LocalStep(SearchSpace<P> plan, ValuePermutations<P> values) {
@@ -113,6 +114,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         this.forgetsOrder = plan.forgetsOrder();
         this.triedPicks = plan.triesPicks() ? new VectorTable(n + 4) : null;
         this.sorted = new int[n];
+        this.uncopied = new Uncopied(protocol);
         messages.add(null);
         messageKeys.add(null);
     }
@@ -190,6 +192,9 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     private int local(Object[] values, boolean given) {
         int before = locals.size();
         int id = locals.id(values);
+        if (id >= before) {
+            uncopied.refuseInState(values);
+        }
         if (symmetric && (given || id >= before)) {
             for (Object value : values) {
                 Identities.refuse(value);
@@ -282,6 +287,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
         if (symmetric) {
             Identities.refuse(message);
         }
+        uncopied.refuseInMessage(message);
         messages.add(message);
         messageKeys.add(key);
         messageIds.put(key, messages.size() - 1);

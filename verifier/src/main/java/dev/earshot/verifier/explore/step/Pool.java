@@ -129,7 +129,9 @@ public final class Pool<P extends RoundProcess<?, ?>> {
             setup.protocol().fields().restore(host.process(), locals.values(local));
             host.moveTo(round);
             ofProcess[local] = host.process();
-            bytes += Memory.OF_PROCESS + (long) locals.values(local).length * Long.BYTES;
+            bytes += Memory.OF_PROCESS
+                    + (long) locals.values(local).length * Long.BYTES
+                    + LocalStates.elements(locals.values(local)) * Memory.OF_VALUE;
         }
         return (P) ofProcess[local];
     }

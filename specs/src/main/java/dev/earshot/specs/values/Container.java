@@ -1,0 +1,280 @@
+package dev.earshot.specs.values;
+
+import dev.earshot.specs.types.ObjectClass;
+import dev.earshot.specs.types.ValueType;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.Spliterator;
+import java.util.Stack;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.Vector;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All that code can observe of a collection or a map, apart from its elements.
+ *
+ * @param readOnly whether it is behind a wrapper such as {@code Collections.unmodifiableList}
+ * @param comparator null for the natural order, or for none
+ */
+public record Container(
+        Form form, boolean readOnly, @Nullable Comparator<?> comparator) {
+    /** How the objects of a class come by their form. */
+    private enum Origin {
+        OWN,
+        WRAPPER,
+        VIEW,
+        UNKNOWN
+    }
+
+    private static final Map<Class<?>, Form> FORMS = forms();
+
+    private static final ClassValue<Origin> ORIGINS = new ClassValue<>() {
+        @Override
+        protected Origin computeValue(Class<?> type) {
+            if (FORMS.containsKey(type) || EnumSet.class.isAssignableFrom(type)) {
+                return Origin.OWN;
+            }
+            if (!ObjectClass.isOfJdk(type)
+                    || !(Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))) {
+                return Origin.UNKNOWN;
+            }
+            if (type.getName().startsWith("java.util.Collections$Unmodifiable")) {
+                return Origin.WRAPPER;
+            }
+            // a set from a map may compare by identity
+            return type.getEnclosingClass() == null
+                            || type.getNestHost() == IdentityHashMap.class
+                            || type.getSimpleName().equals("SetFromMap")
+                    ? Origin.UNKNOWN
+                    : Origin.VIEW;
+        }
+    };
+
+    private static Map<Class<?>, Form> forms() {
+        Map<Class<?>, Form> forms = new HashMap<>();
+        for (Form form : Form.values()) {
+            forms.put(form.type(), form);
+        }
+        for (Object list : List.of(
+                List.of(),
+                List.of(1),
+                List.of(1, 2, 3).subList(1, 3),
+                Collections.emptyList(),
+                Collections.singletonList(1),
+                Collections.nCopies(2, 1))) {
+            forms.put(list.getClass(), Form.IMMUTABLE_LIST);
+        }
+        for (Object set : List.of(Set.of(), Set.of(1), Collections.emptySet(), Collections.singleton(1))) {
+            forms.put(set.getClass(), Form.IMMUTABLE_SET);
+        }
+        for (Object map : List.of(Map.of(), Map.of(1, 1), Collections.emptyMap(), Collections.singletonMap(1, 1))) {
+            forms.put(map.getClass(), Form.IMMUTABLE_MAP);
+        }
+        forms.put(Arrays.asList(1, 2).getClass(), Form.FIXED_SIZE_LIST);
+        forms.put(Unordered.MutableSet.class, Form.HASH_SET);
+        forms.put(Unordered.MutableMap.class, Form.HASH_MAP);
+        forms.put(Unordered.FixedSet.class, Form.IMMUTABLE_SET);
+        forms.put(Unordered.FixedMap.class, Form.IMMUTABLE_MAP);
+        return forms;
+    }
+
+    /** Whether the value is a collection or a map that can be copied. */
+    public static boolean isOne(@Nullable Object value) {
+        return (value instanceof Collection<?> || value instanceof Map<?, ?>)
+                && ORIGINS.get(value.getClass()) != Origin.UNKNOWN;
+    }
+
+    static boolean isWrapper(Object value) {
+        return ORIGINS.get(value.getClass()) == Origin.WRAPPER;
+    }
+
+    /** Whether it shows a part of another, like {@code keySet} and {@code subList}. Its copy stands alone. */
+    static boolean isView(Object value) {
+        return ORIGINS.get(value.getClass()) == Origin.VIEW;
+    }
+
+    /** That of a collection or a map; the nearest one if its class has no form. */
+    public static Container of(Object value) {
+        Form own = value instanceof EnumSet<?> ? Form.ENUM_SET : FORMS.get(value.getClass());
+        if (own != null) {
+            return new Container(own, false, own.isSorted() ? comparatorOf(value) : null);
+        }
+        Object backing = isWrapper(value) ? Internals.backing(value) : null;
+        if (backing != null) {
+            Container inner = of(backing);
+            return new Container(inner.form, true, inner.comparator);
+        }
+        return new Container(nearest(value), isWrapper(value), comparatorOf(value));
+    }
+
+    private static Form nearest(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return map instanceof SortedMap<?, ?>
+                    ? Form.TREE_MAP
+                    : hasOrder(map.keySet()) ? Form.LINKED_HASH_MAP : Form.HASH_MAP;
+        }
+        if (value instanceof Set<?> set) {
+            return set instanceof SortedSet<?> ? Form.TREE_SET : hasOrder(set) ? Form.LINKED_HASH_SET : Form.HASH_SET;
+        }
+        return Form.ARRAY_LIST;
+    }
+
+    static boolean hasOrder(Collection<?> collection) {
+        return collection.spliterator().hasCharacteristics(Spliterator.ORDERED);
+    }
+
+    static @Nullable Comparator<?> comparatorOf(@Nullable Object value) {
+        if (value instanceof SortedSet<?> set) {
+            return set.comparator();
+        }
+        return value instanceof SortedMap<?, ?> map
+                ? map.comparator()
+                : value instanceof PriorityQueue<?> queue ? queue.comparator() : null;
+    }
+
+    /** The default of a declared collection or map; it is mutable. */
+    public static Container defaultOf(ValueType type) {
+        for (Form form : Form.values()) {
+            if (type.raw().isAssignableFrom(form.type())) {
+                return new Container(form, false, null);
+            }
+        }
+        throw new IllegalArgumentException(type + " is no collection");
+    }
+
+    /** An object that is equal for containers that behave alike. */
+    public Object key() {
+        return comparator == null && !readOnly ? form : List.of(form, readOnly, Comparators.key(comparator));
+    }
+
+    /**
+     * A value of the declared type with these elements; keys and values of a map alternate.
+     *
+     * @throws RuntimeException if there is no such value
+     */
+    @SuppressWarnings({"unchecked", "rawtypes"})
+    public Object make(ValueType type, @Nullable Object[] parts) {
+        Class keys = parts.length > 0 && parts[0] instanceof Enum<?> first
+                ? first.getDeclaringClass()
+                : type.content().raw();
+        Object empty =
+                form == Form.ENUM_SET ? EnumSet.noneOf(keys) : form == Form.ENUM_MAP ? new EnumMap(keys) : empty();
+        return type.raw().cast(filled(empty, parts));
+    }
+
+    /** One like the model, which is of this container, with these elements. */
+    Object like(Object model, @Nullable Object[] parts) {
+        if (form == Form.IMMUTABLE_LIST && !readOnly && acceptsNull((List<?>) model)) {
+            return Arrays.stream(parts).toList();
+        }
+        Object inner = readOnly ? Internals.backing(model) : null;
+        if (inner != null) {
+            return wrapped(of(inner).like(inner, parts));
+        }
+        if (model instanceof EnumSet<?> set) {
+            Set<?> empty = set.clone();
+            empty.clear();
+            return filled(empty, parts);
+        }
+        if (model instanceof EnumMap<?, ?> map) {
+            Map<?, ?> empty = map.clone();
+            empty.clear();
+            return filled(empty, parts);
+        }
+        return filled(empty(), parts);
+    }
+
+    /** Code can distinguish lists with equal content by whether a query for null throws. */
+    @SuppressWarnings("ReturnValueIgnored")
+    public static boolean acceptsNull(List<?> list) {
+        try {
+            list.contains(null);
+            return true;
+        } catch (NullPointerException e) {
+            return false;
+        }
+    }
+
+    @SuppressWarnings("JdkObsolete") // the author chose the class
+    private Object empty() {
+        return switch (form) {
+            case ARRAY_LIST, FIXED_SIZE_LIST, IMMUTABLE_LIST -> new ArrayList<>();
+            case ARRAY_DEQUE -> new ArrayDeque<>();
+            case LINKED_LIST -> new LinkedList<>();
+            case VECTOR -> new Vector<>();
+            case STACK -> new Stack<>();
+            case PRIORITY_QUEUE -> new PriorityQueue<>(comparator);
+            case HASH_SET, IMMUTABLE_SET -> new Unordered.MutableSet();
+            case LINKED_HASH_SET -> new LinkedHashSet<>();
+            case TREE_SET -> new TreeSet<>(comparator);
+            case HASH_MAP, IMMUTABLE_MAP -> new Unordered.MutableMap();
+            case LINKED_HASH_MAP -> new LinkedHashMap<>();
+            case TREE_MAP -> new TreeMap<>(comparator);
+            case ENUM_SET, ENUM_MAP -> throw new IllegalStateException(form + " needs the class of its keys");
+        };
+    }
+
+    @SuppressWarnings("unchecked")
+    private Object filled(Object target, @Nullable Object[] given) {
+        boolean isMap = target instanceof Map<?, ?>;
+        @Nullable Object[] parts = form.isUnordered() ? ContentOrder.sorted(given, isMap) : given;
+        if (isMap) {
+            for (int i = 0; i < parts.length; i += 2) {
+                ((Map<@Nullable Object, @Nullable Object>) target).put(parts[i], parts[i + 1]);
+            }
+        } else {
+            Collections.addAll((Collection<@Nullable Object>) target, parts);
+        }
+        Object made = switch (form) {
+            case FIXED_SIZE_LIST -> Arrays.asList(parts.clone());
+            case IMMUTABLE_LIST ->
+                ((List<?>) target).contains(null) ? Arrays.stream(parts).toList() : List.copyOf((List<?>) target);
+            case IMMUTABLE_SET -> new Unordered.FixedSet((Set<?>) target);
+            case IMMUTABLE_MAP -> new Unordered.FixedMap((Map<?, ?>) target);
+            default -> target;
+        };
+        return readOnly ? wrapped(made) : made;
+    }
+
+    /** A read-only view of a collection or a map. */
+    static Object wrapped(Object value) {
+        if (value instanceof Map<?, ?> map) {
+            return map instanceof NavigableMap<?, ?> sorted
+                    ? Collections.unmodifiableNavigableMap(sorted)
+                    : Collections.unmodifiableMap(map);
+        }
+        if (value instanceof Set<?> set) {
+            return set instanceof NavigableSet<?> sorted
+                    ? Collections.unmodifiableNavigableSet(sorted)
+                    : Collections.unmodifiableSet(set);
+        }
+        return value instanceof List<?> list
+                ? Collections.unmodifiableList(list)
+                : Collections.unmodifiableCollection((Collection<?>) value);
+    }
+
+    /** The number of elements of a collection, or of keys and values of a map. */
+    public static int parts(Object value) {
+        return value instanceof Map<?, ?> map ? 2 * map.size() : ((Collection<?>) value).size();
+    }
+}

@@ -1,0 +1,131 @@
+package dev.earshot.specs.values;
+
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ObjectClass;
+import dev.earshot.specs.types.Place;
+import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.ValueType;
+import java.lang.reflect.Array;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Makes deep copies. They share immutable parts with the original, and objects of unknown classes too. */
+@SuppressWarnings("ReferenceEquality") // a part that needs no copy is the same object
+public final class Copier {
+    private static final int MOST_OBJECTS = 1 << 22;
+
+    /** Whether the declaration of a record shows that it holds nothing to copy. */
+    private static final ClassValue<Boolean> PLAIN = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return Place.of(ValueType.of(type))
+                    .first(it -> it.kind().isContainer()
+                            || it.kind() == Kind.OBJECT
+                            || it.kind() == Kind.VARIABLE
+                            || it.kind() == Kind.OTHER)
+                    .isEmpty();
+        }
+    };
+
+    private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(8);
+    private final @Nullable Object process;
+    private final boolean keepsAliases;
+    private int objects;
+
+    private Copier(@Nullable Object process, boolean keepsAliases) {
+        this.process = process;
+        this.keepsAliases = keepsAliases;
+    }
+
+    /**
+     * For the fields of one state: an object that is held twice is copied once.
+     *
+     * @param process the owner of the copies, to which helper objects are linked; null if they are only stored
+     */
+    static Copier ofState(@Nullable Object process) {
+        return new Copier(process, true);
+    }
+
+    /** A copy in which no mutable object is held twice, as if the value had crossed a network. */
+    public static @Nullable Object tree(@Nullable Object value, @Nullable Object process) {
+        return isPlain(value) ? value : new Copier(process, false).copy(value, 0);
+    }
+
+    static boolean isPlain(@Nullable Object value) {
+        return value instanceof Record ? PLAIN.get(value.getClass()) : !Parts.isComposite(value);
+    }
+
+    /** What a read-only wrapper or {@code Arrays.asList} shows, where that is known. */
+    static @Nullable Object backing(Object value) {
+        boolean wraps = Container.isOne(value)
+                && (Container.isWrapper(value) || Container.of(value).form() == Form.FIXED_SIZE_LIST);
+        return wraps ? Internals.backing(value) : null;
+    }
+
+    @Nullable
+    Object copy(@Nullable Object value, int depth) {
+        if (value == null || isPlain(value)) {
+            return value;
+        }
+        Object copy = copies.get(value);
+        if (copy == null) {
+            Parts.requireShallow(value, depth);
+            if (++objects > MOST_OBJECTS) {
+                throw Uncopyable.refusal(
+                        "more than " + MOST_OBJECTS + " objects, perhaps the same again and again; hold each once");
+            }
+            copy = made(value, depth);
+            if (keepsAliases || copy == value) {
+                copies.put(value, copy);
+            }
+        }
+        return copy;
+    }
+
+    private Object made(Object value, int depth) {
+        Class<?> type = value.getClass();
+        if (type.isArray() && type.getComponentType().isPrimitive()) {
+            Object array = Array.newInstance(type.getComponentType(), Array.getLength(value));
+            System.arraycopy(value, 0, array, 0, Array.getLength(value));
+            return array;
+        }
+        Object backing = copy(backing(value), depth + 1);
+        if (backing != null) {
+            return backing instanceof Object[] array ? Arrays.asList(array) : Container.wrapped(backing);
+        }
+        @Nullable Object[] parts = Parts.of(value);
+        boolean needed = Parts.canChange(value) || hasSeededOrder(value);
+        for (int i = 0; i < parts.length; i++) {
+            Object part = copy(parts[i], depth + 1);
+            needed |= part != parts[i];
+            parts[i] = part;
+        }
+        if (!needed) {
+            return value;
+        }
+        Object copy = value instanceof Record ? record(type, parts) : Parts.like(value, parts);
+        if (Kind.of(type) == Kind.OBJECT) {
+            ObjectClass.of(type).link(copy, value, process);
+        } else if (Container.isOne(copy) && Container.parts(copy) != parts.length) {
+            throw Uncopyable.refusal("a set or a map with two equal keys; do not change an object while it is a key");
+        }
+        return copy;
+    }
+
+    private static boolean hasSeededOrder(Object value) {
+        return (value instanceof Set<?> set ? set.size() > 1 : value instanceof Map<?, ?> map && map.size() > 1)
+                && ObjectClass.isOfJdk(value.getClass());
+    }
+
+    private static Object record(Class<?> type, @Nullable Object[] parts) {
+        try {
+            return RecordClass.of(type).makeExactly(parts, (held, given) -> ContentOrder.compare(held, given) != 0);
+        } catch (RecordClass.Rejected e) {
+            throw Uncopyable.refusal("a record that cannot be copied, since " + e.getMessage()
+                    + "; move that code into a static method");
+        }
+    }
+}

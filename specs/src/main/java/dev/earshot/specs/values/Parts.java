@@ -1,0 +1,209 @@
+package dev.earshot.specs.values;
+
+import dev.earshot.specs.PidMap;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ObjectClass;
+import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.ValueType;
+import java.lang.reflect.Array;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes any composite value apart, and makes it of parts: a record, an option, a {@link PidMap}, a collection, a map, an
+ * array or a helper object. The keys and values of a map alternate.
+ */
+public final class Parts {
+    private static final int DEEPEST = 256;
+    private static final Object[] NONE = {};
+
+    private Parts() {}
+
+    /** Whether the value is one of these. */
+    public static boolean isComposite(@Nullable Object value) {
+        if (value == null || value instanceof Integer) {
+            return false;
+        }
+        return switch (Kind.of(value.getClass())) {
+            case OPTIONAL, OPTIONAL_NUMBER, PID_MAP, LIST, SET, MAP, COLLECTION, ARRAY, RECORD, OBJECT -> true;
+            case OTHER -> Container.isOne(value);
+            default -> false;
+        };
+    }
+
+    /** Whether parts of this very object can be added or replaced. */
+    public static boolean canChange(Object value) {
+        return switch (Kind.of(value.getClass())) {
+            case LIST, SET, MAP, COLLECTION, ARRAY -> true;
+            case OBJECT -> ObjectClass.of(value.getClass()).canChange();
+            case OTHER ->
+                Container.isOne(value)
+                        && (Container.isWrapper(value)
+                                || !Container.of(value).form().isImmutable());
+            default -> false;
+        };
+    }
+
+    /** The parts in a new array, in {@link ContentOrder} where Java leaves their order open; none of another value. */
+    public static @Nullable Object[] of(Object value) {
+        return switch (Kind.of(value.getClass())) {
+            case OPTIONAL -> ((Optional<?>) value).isPresent() ? new Object[] {((Optional<?>) value).get()} : NONE;
+            case OPTIONAL_NUMBER -> number(value);
+            case PID_MAP -> ((PidMap<?>) value).values().toArray();
+            case RECORD -> RecordClass.of(value.getClass()).parts(value);
+            case OBJECT -> ObjectClass.of(value.getClass()).parts(value);
+            case ARRAY -> {
+                Object[] elements = new Object[Array.getLength(value)];
+                Arrays.setAll(
+                        elements,
+                        i -> value instanceof Object[] objects
+                                ? objects[i]
+                                : value instanceof int[] ints ? (Object) ints[i] : Array.get(value, i));
+                yield elements;
+            }
+            default -> value instanceof Collection<?> || value instanceof Map<?, ?> ? elements(value) : NONE;
+        };
+    }
+
+    private static Object[] number(Object option) {
+        if (option instanceof OptionalInt it) {
+            return it.isPresent() ? new Object[] {it.getAsInt()} : NONE;
+        }
+        if (option instanceof OptionalLong it) {
+            return it.isPresent() ? new Object[] {it.getAsLong()} : NONE;
+        }
+        return ((OptionalDouble) option).stream().boxed().toArray();
+    }
+
+    private static @Nullable Object[] elements(Object value) {
+        Form form = Container.of(value).form();
+        if (value instanceof Collection<?> all) {
+            // the values of a hash map
+            boolean isBag = form == Form.ARRAY_LIST && !(all instanceof List<?>) && !Container.hasOrder(all);
+            return form.isUnordered() || isBag ? ContentOrder.sorted(all.toArray(), false) : all.toArray();
+        }
+        @Nullable Object[] parts = new Object[Container.parts(value)];
+        int next = 0;
+        for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
+            parts[next++] = entry.getKey();
+            parts[next++] = entry.getValue();
+        }
+        return form.isUnordered() ? ContentOrder.sorted(parts, true) : parts;
+    }
+
+    /** The type of a part of a value of this composite type. */
+    public static ValueType type(ValueType whole, int index) {
+        return switch (whole.kind()) {
+            case RECORD, OBJECT -> whole.components().get(index).type();
+            case MAP -> whole.arguments().get(index % 2);
+            default -> whole.content();
+        };
+    }
+
+    /**
+     * A value that differs from the composite model only in its parts.
+     *
+     * @throws IllegalArgumentException if the constructor of a record refuses them
+     */
+    public static Object like(Object model, @Nullable Object[] parts) {
+        if (Container.isOne(model)) {
+            return Container.of(model).like(model, parts);
+        }
+        Object made = make(model.getClass(), parts);
+        if (Kind.of(model.getClass()) == Kind.OBJECT) {
+            ObjectClass.of(model.getClass()).link(made, model, null);
+        }
+        return made;
+    }
+
+    /**
+     * A value of a composite type; a collection is {@linkplain Container#defaultOf the default one}.
+     *
+     * @throws IllegalArgumentException if the constructor of a record or the collection refuses the parts
+     */
+    public static Object make(ValueType type, @Nullable Object[] parts) {
+        if (!type.kind().isContainer() || type.kind() == Kind.ARRAY) {
+            return make(type.raw(), parts);
+        }
+        try {
+            return Container.defaultOf(type).make(type, parts);
+        } catch (ClassCastException | NullPointerException e) {
+            throw new IllegalArgumentException(
+                    "a " + type + " cannot hold null, or elements without a natural order", e);
+        }
+    }
+
+    private static Object make(Class<?> type, @Nullable Object[] parts) {
+        return switch (Kind.of(type)) {
+            case OPTIONAL -> Optional.ofNullable(parts.length == 0 ? null : parts[0]);
+            case OPTIONAL_NUMBER -> option(type, parts.length == 0 ? null : (Number) parts[0]);
+            case PID_MAP -> PidMap.of(parts.length, q -> Objects.requireNonNull(parts[q.index()]));
+            case OBJECT -> ObjectClass.of(type).make(parts);
+            case RECORD -> {
+                try {
+                    yield RecordClass.of(type).make(parts);
+                } catch (RecordClass.Rejected e) {
+                    throw new IllegalArgumentException(e.getMessage(), e);
+                }
+            }
+            case ARRAY -> {
+                Object array = Array.newInstance(type.getComponentType(), parts.length);
+                for (int i = 0; i < parts.length; i++) {
+                    Array.set(array, i, parts[i]);
+                }
+                yield array;
+            }
+            default -> throw new IllegalArgumentException(type.getTypeName() + " has no parts");
+        };
+    }
+
+    private static Object option(Class<?> type, @Nullable Number number) {
+        if (type == OptionalInt.class) {
+            return number == null ? OptionalInt.empty() : OptionalInt.of(number.intValue());
+        }
+        if (type == OptionalLong.class) {
+            return number == null ? OptionalLong.empty() : OptionalLong.of(number.longValue());
+        }
+        return number == null ? OptionalDouble.empty() : OptionalDouble.of(number.doubleValue());
+    }
+
+    /** Whether the value, or a part at any depth, is such. */
+    public static boolean any(@Nullable Object value, Predicate<@Nullable Object> such) {
+        return isComposite(value)
+                ? any(value, such, Collections.newSetFromMap(new IdentityHashMap<>(4)))
+                : such.test(value);
+    }
+
+    private static boolean any(@Nullable Object value, Predicate<@Nullable Object> such, Set<Object> entered) {
+        if (such.test(value)) {
+            return true;
+        }
+        if (value != null && isComposite(value) && entered.add(value)) {
+            for (Object part : of(value)) {
+                if (any(part, such, entered)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    static void requireShallow(Object value, int depth) {
+        if (depth > DEEPEST) {
+            throw Uncopyable.refusal("a " + value.getClass().getSimpleName() + " inside itself, or inside " + DEEPEST
+                    + " other values; keep such objects in a list or a map, and refer to them by their keys");
+        }
+    }
+}

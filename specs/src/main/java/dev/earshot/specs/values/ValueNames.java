@@ -1,0 +1,71 @@
+package dev.earshot.specs.values;
+
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ValueType;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Values as text that shows no address of an object, and no order that differs between JVMs. */
+public final class ValueNames {
+    /** Whether a record or a helper object is better shown by its parts than by its {@code toString}. */
+    private static final ClassValue<Boolean> BY_PARTS = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            try {
+                Method text = type.getMethod("toString");
+                // the method that the compiler writes is final
+                return type.isRecord()
+                        ? Modifier.isFinal(text.getModifiers())
+                                && ValueType.of(type).isMutable()
+                        : Kind.of(type) == Kind.OBJECT && text.getDeclaringClass() == Object.class;
+            } catch (NoSuchMethodException e) {
+                throw new LinkageError("every class has toString", e);
+            }
+        }
+    };
+
+    private ValueNames() {}
+
+    /** As in {@code [1, 2]}, {@code {1, 2}}, {@code {p0=1}} and {@code Tally[yes=1]}, given how to show a part. */
+    public static String of(Object value, Function<@Nullable Object, String> part) {
+        Kind kind = Kind.of(value.getClass());
+        boolean named = BY_PARTS.get(value.getClass());
+        if (!named && kind != Kind.ARRAY && kind != Kind.OPTIONAL_NUMBER && !Container.isOne(value)) {
+            return String.valueOf(value.toString());
+        }
+        // refuses a value that holds itself
+        Copier.tree(value, null);
+        return byParts(value, part);
+    }
+
+    /** The same for a collection, a map, an array, an option, a record or a helper, whatever its {@code toString} says. */
+    public static String byParts(Object value, Function<@Nullable Object, String> part) {
+        Kind kind = Kind.of(value.getClass());
+        @Nullable Object[] parts = Parts.of(value);
+        if (kind == Kind.OPTIONAL || kind == Kind.OPTIONAL_NUMBER) {
+            return part.apply(parts.length == 0 ? null : parts[0]);
+        }
+        if (kind == Kind.RECORD || kind == Kind.OBJECT) {
+            List<ValueType.Component> components =
+                    ValueType.of(value.getClass()).components();
+            return IntStream.range(0, parts.length)
+                    .mapToObj(i -> components.get(i).name() + "=" + part.apply(parts[i]))
+                    .collect(Collectors.joining(", ", value.getClass().getSimpleName() + "[", "]"));
+        }
+        boolean isMap = value instanceof Map<?, ?>;
+        StringJoiner text =
+                isMap || value instanceof Set<?> ? new StringJoiner(", ", "{", "}") : new StringJoiner(", ", "[", "]");
+        for (int i = 0; i < parts.length; i += isMap ? 2 : 1) {
+            text.add(part.apply(parts[i]) + (isMap ? "=" + part.apply(parts[i + 1]) : ""));
+        }
+        return text.toString();
+    }
+}
