@@ -53,12 +53,19 @@ class SweepCommandTest {
     @Tag("medium")
     @Test
     void a_state_must_be_reached_with_values_of_the_grid() throws IOException {
-        String claims =
-                "p.n() == 2 && p.adopt == 8 && p.decide >= 8); spec.reachable(\"nine\", g -> g.exists(p -> p.decide == 9)";
+        Path classes = Javac.compiled(folder, "Toy", Planted.ALGORITHM.replace("/*INSIDE*/", """
+                static class Claims implements Specification<Toy> {
+                    public void specify(Spec<Toy> spec) {
+                        spec.constrain("small", p -> 1 <= p.k && p.k <= 2);
+                        spec.step("moves", (s, g) -> g.forAll(p -> p.last > 0));
+                        spec.reachable("two", g -> g.exists(p -> p.k == 2));
+                    }
+                }
+                """));
 
-        Ran outside = fractions(claims, "-P", "adopt=8", "-P", "decide=8");
+        Ran outside = Ran.in(folder, "sweep", "Toy", "--classpath", classes.toString(), "-P", "k=1");
 
-        assertThat(outside.out()).contains("\"nine\" was reached only with other values");
+        assertThat(outside.out()).contains("\"two\" was reached only with other values");
         assertThat(outside.exit()).isEqualTo(2);
     }
 
