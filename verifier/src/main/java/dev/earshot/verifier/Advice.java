@@ -6,6 +6,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.advice.Adviser;
 import dev.earshot.verifier.advice.Finding;
+import dev.earshot.verifier.counterexample.SmallNumbers;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.inference.search.Suggestions;
 import dev.earshot.verifier.obligation.Obligation;
@@ -205,7 +206,7 @@ final class Advice {
             Optional<Structure> model = Optional.empty();
             if (obligation.kind() != Obligation.Kind.POSSIBLE) {
                 model = outcomes.get(obligation) instanceof Outcome.Refuted refuted
-                        ? Optional.of(refuted.structure())
+                        ? Optional.of(SmallNumbers.in(refuted.structure(), obligation))
                         : verdict instanceof Verdict.Unknown unknown
                                         && !unknown.leaf().isEmpty()
                                 ? Optional.empty()

@@ -6,6 +6,7 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.counterexample.Execution;
+import dev.earshot.verifier.counterexample.SmallNumbers;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
@@ -435,6 +436,11 @@ final class Proofs<P extends RoundProcess<?, ?>> {
 
     private Verdict executed(Obligation obligation, Structure structure) {
         Execution execution = counterexamples.execute(obligation, structure);
+        if (execution instanceof Execution.Reproduced
+                && counterexamples.execute(obligation, SmallNumbers.in(structure, obligation))
+                        instanceof Execution.Reproduced smaller) {
+            execution = smaller;
+        }
         if (execution instanceof Execution.Reproduced reproduced) {
             List<Verdict.FalsePart> parts = parts(culprits, className, reproduced.trace());
             return reproduced.trace().schedule().start().isPresent()
