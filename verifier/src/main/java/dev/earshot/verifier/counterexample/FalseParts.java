@@ -22,9 +22,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.LongStream;
 
 /** Splits a false claim into its conjuncts, descending only into the false ones. */
 final class FalseParts {
@@ -223,7 +226,44 @@ final class FalseParts {
         StringBuilder text =
                 new StringBuilder(Rewriting.substitute(whole, named).toString());
         within.forEach(call -> text.append(", in ").append(Rewriting.substitute(call, named)));
-        parts.add(new FalsePart(text.toString(), line(part), bindings));
+        parts.add(new FalsePart(text + counts(part, values, named), line(part), bindings));
+    }
+
+    /** The values of the counts in the part, as a clause. One that depends on a quantified variable has a range. */
+    private String counts(Term part, Map<Var, Value> values, Map<Var, Term> named) {
+        Map<Term, String> counts = new LinkedHashMap<>();
+        Rewriting.visit(part, term -> {
+            List<Var> open = term.free().stream()
+                    .filter(each -> !values.containsKey(each))
+                    .toList();
+            if (term instanceof Bind bind && bind.is(Binder.COUNT) && open.size() <= 2) {
+                LongSummaryStatistics range = numbers(term, open, values).summaryStatistics();
+                if (range.getCount() > 0) {
+                    counts.put(
+                            term, range.getMin() + (range.getMin() == range.getMax() ? "" : " to " + range.getMax()));
+                }
+            }
+        });
+        StringJoiner text = new StringJoiner(", and ", ", where ", "").setEmptyValue("");
+        counts.forEach((count, value) ->
+                text.add((counts.size() == 1 ? "the count" : Rewriting.substitute(count, named)) + " is " + value));
+        return text.toString();
+    }
+
+    private LongStream numbers(Term count, List<Var> open, Map<Var, Value> values) {
+        try {
+            if (open.isEmpty()) {
+                return LongStream.of(((Value.Int) Evaluator.evaluate(count, structure, values)).value());
+            }
+            return structure.domain(open.get(0).sort()).stream().flatMapToLong(value -> {
+                Map<Var, Value> more = new LinkedHashMap<>(values);
+                more.put(open.get(0), value);
+                return numbers(count, open.subList(1, open.size()), more);
+            });
+        } catch (IllegalArgumentException | ArithmeticException e) {
+            // the part is false without this count
+            return LongStream.empty();
+        }
     }
 
     /** The calls of named predicates that have the part in them and are false, the innermost first. */
