@@ -68,8 +68,7 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         boolean refuted = refutation().map(Refutation::isFromInitialState).orElse(false);
         boolean open = refutation().isPresent() || fromRecord.isPresent() || onAkka.isPresent();
         Exit exit = refuted ? Exit.REFUTED : open ? Exit.UNDECIDED : Exit.HOLDS;
-        Answer answer =
-                new Answer(exit, text(RunTable.of(RunView.of(trace), window)), data(trace.table()), summary(refuted));
+        Answer answer = new Answer(exit, text(table(trace, window)), data(trace.table()), summary(refuted));
         if (refuted) {
             return RunAccount.refuted(protocol, trace.violation().orElseThrow().claim(), answer);
         }
@@ -167,5 +166,10 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
         summary.put("rounds", rounds());
         summary.put("same", fromRecord.isEmpty() && onAkka.isEmpty());
         return summary;
+    }
+
+    private static String table(Trace trace, Window window) {
+        RunView run = RunView.of(trace);
+        return window.within(run).equals(Window.all(run)) ? RunTable.of(trace) : RunTable.of(run, window);
     }
 }

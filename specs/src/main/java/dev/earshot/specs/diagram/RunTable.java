@@ -2,10 +2,13 @@ package dev.earshot.specs.diagram;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.lockstep.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 
@@ -49,8 +52,10 @@ public final class RunTable {
 
     private final RunView run;
     private final Window window;
+    private final Optional<Violation> marked;
 
-    private RunTable(RunView run, Window window) {
+    private RunTable(RunView run, Window window, Optional<Violation> marked) {
+        this.marked = marked;
         this.run = run;
         this.window = window;
     }
@@ -58,13 +63,24 @@ public final class RunTable {
     /** The whole run of a trace. Lines are indented by two, and the last one is ended. */
     public static String of(Trace trace) {
         RunView run = RunView.of(trace);
-        return of(run, Window.all(run));
+        return of(run, Window.all(run), FirstBreak.of(trace));
     }
 
     /** A part of a run. */
     public static String of(RunView run, Window window) {
-        RunTable table = new RunTable(run, window.within(run));
+        return of(run, window, Optional.empty());
+    }
+
+    private static String of(RunView run, Window window, Optional<Violation> marked) {
+        RunTable table = new RunTable(run, window.within(run), marked);
         return table.columns().orElseGet(table::list);
+    }
+
+    /** The line below the round in which the first invariant breaks; empty for other rounds. */
+    private String mark(int index) {
+        return marked.filter(it -> it.round() == index)
+                .map(it -> "  ^ the first invariant breaks here: \"" + it.claim() + "\"   " + it.place() + "\n")
+                .orElse("");
     }
 
     /** Empty if they do not fit. */
@@ -80,12 +96,16 @@ public final class RunTable {
         List<String> header = new ArrayList<>(List.of("round"));
         window.processes().forEach(p -> header.add(p.toString()));
         List<List<String>> rows = new ArrayList<>(List.of(header));
+        Map<Integer, String> marks = new HashMap<>();
         Shared<String> shared = new Shared<>();
         int[] widths = new int[count + 1];
         for (int i = window.firstStep(), measured = 0; i <= window.lastStep(); i++) {
             rows(i, most)
                     .forEach(row ->
                             rows.add(List.copyOf(row.stream().map(shared::of).toList())));
+            if (!mark(i).isEmpty()) {
+                marks.put(rows.size() - 1, mark(i));
+            }
             for (; measured < rows.size(); measured++) {
                 for (int column = 0; column <= count; column++) {
                     widths[column] = Math.max(
@@ -97,12 +117,13 @@ public final class RunTable {
             }
         }
         StringBuilder text = new StringBuilder();
-        for (List<String> row : rows) {
+        for (int i = 0; i < rows.size(); i++) {
+            List<String> row = rows.get(i);
             StringJoiner line = new StringJoiner(BAR, "  ", "");
             for (int column = 0; column <= count; column++) {
                 line.add(row.get(column) + " ".repeat(widths[column] - Captions.width(row.get(column))));
             }
-            text.append(line.toString().stripTrailing()).append('\n');
+            text.append(line.toString().stripTrailing()).append('\n').append(marks.getOrDefault(i, ""));
         }
         return Optional.of(text.toString());
     }
@@ -151,6 +172,7 @@ public final class RunTable {
                     name = "";
                 }
             }
+            text.append(mark(i));
         }
         return text.toString();
     }
