@@ -1,6 +1,7 @@
 package dev.earshot.verifier;
 
 import dev.earshot.verifier.diagnosis.Diagnosis;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.scope.Premise;
 import dev.earshot.verifier.scope.VerdictScope;
 import java.time.Duration;
@@ -198,7 +199,7 @@ public record Report(
         rounds = List.copyOf(rounds);
         refusals = List.copyOf(refusals);
         claims = Accounting.copyOf(claims);
-        notes = List.copyOf(notes);
+        notes = ReportNotes.joined(List.of(notes));
         explored = List.copyOf(explored);
         environment = Collections.unmodifiableMap(new LinkedHashMap<>(environment));
     }

@@ -9,6 +9,7 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.counterexample.SampledRuns;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.independence.Readings;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
@@ -461,11 +462,15 @@ final class Verification<P extends RoundProcess<?, ?>> {
                 notes.addAll(Conclusions.renamed(system));
                 notes.addAll(weaknesses());
             }
-            branches.ifPresent(it -> notes.addAll(it.await()));
-            notes.addAll(runs.notes());
-            Meeting.note(explored).ifPresent(notes::add);
             return new Verdicts(
-                    decided, advised.stream().map(runs::withUnscheduled).toList(), explored, notes);
+                    decided,
+                    advised.stream().map(runs::withUnscheduled).toList(),
+                    explored,
+                    ReportNotes.joined(List.of(
+                            notes,
+                            branches.map(BranchNotes::await).orElse(List.of()),
+                            runs.notes(),
+                            ReportNotes.onSelfChecks(Meeting.note(explored).stream().toList()))));
         }
 
         /** Assumptions and conditions that are known to be possible in larger groups only. */

@@ -7,6 +7,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Scheduler;
@@ -195,11 +196,7 @@ public final class Verifier {
             throw e;
         }
         Translation.Compared compared = translation.await();
-        List<String> notes = new ArrayList<>(reading.notes());
-        notes.addAll(RoutineInvariants.notes(system));
-        notes.addAll(compared.notes());
-        notes.addAll(verdicts.notes());
-        notes.addAll(Wording.replaced(protocol));
+        List<String> notes = new ArrayList<>(Wording.replaced(protocol));
         if (verdicts.claims().isEmpty() && claims.stream().anyMatch(Accounting::isDefinedness)) {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
         }
@@ -217,7 +214,12 @@ public final class Verifier {
                 List.of(),
                 Accounting.claims(
                         protocol, claims, scheduler.isCancelled() ? unchecked(verdicts.claims()) : verdicts.claims()),
-                notes,
+                ReportNotes.joined(List.of(
+                        reading.notes(),
+                        RoutineInvariants.notes(system),
+                        ReportNotes.onSelfChecks(compared.notes()),
+                        verdicts.notes(),
+                        notes)),
                 compared.validation(),
                 verdicts.explored(),
                 scheduler.stoppedByClock(),

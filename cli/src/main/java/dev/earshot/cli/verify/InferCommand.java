@@ -17,6 +17,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.inference.Inference;
 import dev.earshot.verifier.report.Reports;
 import java.util.LinkedHashMap;
@@ -58,6 +59,9 @@ public final class InferCommand extends Question {
                     "With --from-scratch, keep this invariant as a claim, as in --keep validity; may be given more than once.")
     List<String> kept = List.of();
 
+    @Option(names = "--verbose", description = "Also print the notes on self-checks.")
+    boolean verbose;
+
     @Override
     protected Answer answer(Console console) throws InterruptedException {
         Class<?> type = Protocols.findProvable(name, classPath.get(console));
@@ -96,7 +100,7 @@ public final class InferCommand extends Question {
         return ignored;
     }
 
-    private static Answer answer(Protocol<?> protocol, Set<String> ignored, Inference.Result found) {
+    private Answer answer(Protocol<?> protocol, Set<String> ignored, Inference.Result found) {
         Reports reports = Reports.of(List.of(found.report()));
         Exit exit = Exit.ofCode(reports.exitCode());
         StringBuilder text = new StringBuilder(
@@ -110,6 +114,7 @@ public final class InferCommand extends Question {
         found.statements().forEach(statement -> text.append(statement).append('\n'));
         text.append(found.statements().isEmpty() ? "" : "\n")
                 .append(reports.summary())
+                .append(verbose ? ReportNotes.selfChecks(found.report().notes()) : "")
                 .append('\n')
                 .append(advice(exit, found));
         Map<String, Object> data = new LinkedHashMap<>(Protocols.named(protocol));

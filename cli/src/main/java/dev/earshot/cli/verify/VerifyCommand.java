@@ -22,6 +22,7 @@ import dev.earshot.verifier.Report;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Reports;
 import dev.earshot.verifier.store.ProofStore;
@@ -89,6 +90,9 @@ public final class VerifyCommand implements Command {
             names = "--obligations",
             description = "List every proof obligation with its effort, and show every counterexample in full.")
     boolean obligations;
+
+    @Option(names = "--verbose", description = "Also print the notes on self-checks.")
+    boolean verbose;
 
     @Option(
             names = "--format",
@@ -263,7 +267,11 @@ public final class VerifyCommand implements Command {
             reports.add(report);
             if (isReadByPeople()) {
                 Reports one = runs.named(Reports.of(List.of(report)));
-                console.out().print((obligations ? one.text() : one.summary()) + "\n");
+                console.out()
+                        .print((obligations
+                                        ? one.text()
+                                        : one.summary() + (verbose ? ReportNotes.selfChecks(report.notes()) : ""))
+                                + "\n");
                 console.out().flush();
             }
         }

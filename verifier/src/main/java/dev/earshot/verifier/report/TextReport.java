@@ -8,6 +8,7 @@ import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Report.Refusal;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.scope.Premise;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +42,7 @@ final class TextReport {
             text.append(causes.explanations(replays)).append('\n');
         }
         verdicts(report, causes).forEach(line -> text.append(line).append('\n'));
-        List<String> notes = new ArrayList<>(report.notes());
+        List<String> notes = new ArrayList<>(ReportNotes.forAuthors(report.notes()));
         if (causes.explained().size() < causes.causes().size()
                 || causes.causes().stream()
                         .anyMatch(cause -> Explanation.findings(report, cause, Replays.none())

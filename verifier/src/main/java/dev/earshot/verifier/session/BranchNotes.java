@@ -1,6 +1,8 @@
 package dev.earshot.verifier.session;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.store.Results;
 import dev.earshot.verifier.transition.RoundRelation;
@@ -37,11 +39,21 @@ public final class BranchNotes {
     /** How many branches can be taken, and a line for each that cannot, or of which it is not known. */
     public List<String> await() {
         List<String> lines = new ArrayList<>();
+        List<String> dead = new ArrayList<>();
         boolean isExact = true;
         int written = 0;
         for (RoundRelation round : rounds) {
             Branches.Obstacles obstacles = Workers.result(found.get(round.index()));
             lines.addAll(branches.lines(round, obstacles));
+            dead.addAll(branches.lines(
+                    round,
+                    new Branches.Obstacles(obstacles.all().stream()
+                            .filter(each -> each.isProved()
+                                    && !round.branches()
+                                            .get(each.branch())
+                                            .taken()
+                                            .equals(Literal.FALSE))
+                            .toList())));
             isExact &= obstacles.all().stream().allMatch(Branches.Obstacle::isProved);
             written += round.branches().size();
         }
@@ -52,6 +64,9 @@ public final class BranchNotes {
                             + " branches of send and update can be taken from a state that satisfies the invariants");
         }
         // several branches of one line may read the same
-        return lines.stream().distinct().toList();
+        return ReportNotes.joined(lines.stream()
+                .distinct()
+                .<List<String>>map(line -> dead.contains(line) ? List.of(line) : ReportNotes.onSelfChecks(List.of(line)))
+                .toList());
     }
 }

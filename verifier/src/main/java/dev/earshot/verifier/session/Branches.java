@@ -100,7 +100,9 @@ public final class Branches {
         for (Obstacle each : obstacles.all()) {
             Branch branch = round.branches().get(each.branch());
             String what = each.isProved()
-                    ? "the code never goes where " + branch.taken() + "; that is impossible for every n"
+                    ? branch.taken().equals(Literal.FALSE)
+                            ? "this test or assertion always has the same outcome"
+                            : "the branch for " + branch.taken() + " is never taken, for any n"
                     : OPEN + abridged(branch.taken().toString()) + "; no state "
                             + (each.none() < groups.least() ? "" : "of up to " + each.none() + " processes ")
                             + "was found in which it does";
