@@ -116,6 +116,7 @@ class ArchitectureTest {
                     "dev.earshot.verifier.store",
                     "dev.earshot.verifier.scope",
                     "dev.earshot.verifier.diagnosis",
+                    "dev.earshot.verifier.launch",
                     "dev.earshot.verifier",
                     "dev.earshot.specs..",
                     "com.fasterxml.jackson..",

@@ -17,6 +17,7 @@ import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Counts;
 import dev.earshot.verifier.explore.answer.Exploration;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
+import dev.earshot.verifier.launch.Launcher;
 import dev.earshot.verifier.report.Page;
 import dev.earshot.verifier.report.TestSuite;
 import java.math.BigInteger;
@@ -121,7 +122,8 @@ record ExploredRuns(
         return new Refutation<>(protocol, each.counterexample().trace(), false)
                         .text()
                         .replaceFirst(", executed", " (shortest), executed")
-                + smaller + "  replay:  " + each.run().replay() + "\n";
+                + smaller
+                + Launcher.showing(each.run().replay());
     }
 
     private String headline() {

@@ -21,6 +21,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.launch.Launcher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
@@ -107,7 +108,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                 refutation.trace().violation().orElseThrow().claim(),
                 new Answer(
                         Exit.REFUTED,
-                        refutation.text() + refutation.late() + "  replay:  " + replay + "\n",
+                        refutation.text() + refutation.late() + Launcher.showing(replay),
                         data(facts(), Optional.of(refutation.data(file))),
                         summary(1)));
     }

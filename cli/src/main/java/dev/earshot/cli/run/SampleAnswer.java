@@ -12,6 +12,7 @@ import dev.earshot.specs.account.Status;
 import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.Sample;
+import dev.earshot.verifier.launch.Launcher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -70,8 +71,8 @@ record SampleAnswer(Protocol<?> protocol, Sample sample, long seed, String under
 
     /** A claim was false, in this run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay) {
-        String text = refutation.text() + "  found after " + strength() + "   " + circumstances() + "\n" + "  replay:  "
-                + replay + "\n";
+        String text = refutation.text() + "  found after " + strength() + "   " + circumstances() + "\n"
+                + Launcher.showing(replay);
         return RunAccount.refuted(
                 protocol,
                 refutation.trace().violation().orElseThrow().claim(),

@@ -17,6 +17,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.launch.Launcher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -65,8 +66,8 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
 
     /** A claim was false in the last run, which is kept in the file and which the command replays. */
     Answer refuted(Refutation<?> refutation, Path file, String replay) {
-        String text = refutation.textOfSimulation() + "  found after " + strength() + "   " + circumstances()
-                + "\n  replay:  " + replay + "\n";
+        String text = refutation.textOfSimulation() + "  found after " + strength() + "   " + circumstances() + "\n"
+                + Launcher.showing(replay);
         return RunAccount.refuted(
                 all.protocol(),
                 refutation.trace().violation().orElseThrow().claim(),

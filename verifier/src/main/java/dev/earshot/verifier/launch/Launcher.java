@@ -3,11 +3,14 @@ package dev.earshot.verifier.launch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The script that starts the command line, as it describes itself in system properties or as a build finds it. */
 public final class Launcher {
     private static final String NAME = "earshot";
+    private static final Pattern REPLAY = Pattern.compile("((?:'[^']*+'|\"[^\"]*+\"|\\\\.|[^\\s'\"\\\\]++)++) replay ");
 
     private Launcher() {}
 
@@ -42,6 +45,15 @@ public final class Launcher {
                         .map(Path::toString)
                         .findFirst()
                         .orElse(NAME));
+    }
+
+    /** The lines that end a failure: how to replay its run and, if that is a command, how to open it in the workbench. */
+    public static String showing(String replay) {
+        Matcher command = REPLAY.matcher(replay);
+        return "  replay:  " + replay + "\n"
+                + (command.lookingAt()
+                        ? "  view:    " + command.group(1) + " ui " + replay.substring(command.end()) + "\n"
+                        : "");
     }
 
     private static boolean isProject(Path folder) {

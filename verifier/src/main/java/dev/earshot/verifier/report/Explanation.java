@@ -9,6 +9,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.Diagnosis;
+import dev.earshot.verifier.launch.Launcher;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -223,7 +224,7 @@ final class Explanation {
                     Columns.count(finding.dependents(), "claim") + (finding.dependents() == 1 ? " rests" : " rest")
                             + " on this");
         }
-        finding.replay().ifPresent(command -> indent(text, "replay:  " + command));
+        finding.replay().ifPresent(command -> text.append(Launcher.showing(command)));
         return text.toString();
     }
 
