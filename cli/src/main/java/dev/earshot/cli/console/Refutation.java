@@ -7,6 +7,7 @@ import dev.earshot.specs.diagram.RunTable;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.report.ClaimQuote;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -76,7 +77,7 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
                 + Words.count(trace.schedule().rounds().size(), "round")
                 + (shrunk ? " (shrunk)" : "") + ", " + done + "\n"
                 + (isFromInitialState() ? "" : "  taken up in a state that may be unreachable\n") + "  "
-                + violation.falsePart() + (place.isEmpty() ? "" : "   " + place) + "\n" + table
+                + violation.falsePart() + (place.isEmpty() ? "" : "   " + place) + "\n" + ClaimQuote.of(trace) + table
                 + outside;
     }
 

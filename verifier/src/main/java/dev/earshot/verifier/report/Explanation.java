@@ -258,6 +258,7 @@ final class Explanation {
                                 .map(Violation::place)
                                 .filter(place -> !place.isEmpty())
                                 .orElse(finding.where().toString()));
+        text.append(ClaimQuote.of(trace));
         VerdictKind.parts(finding.verdict()).forEach(part -> indent(text, part(part) + "   " + part.where()));
         text.append(RunTable.of(trace));
     }
