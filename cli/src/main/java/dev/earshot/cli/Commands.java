@@ -40,10 +40,10 @@ import picocli.CommandLine.Option;
         versionProvider = Version.class,
         footerHeading = "%nExit codes:%n",
         footer = {
-            "  0  everything asked holds, at the strength asked",
+            "  0  all checked claims hold",
             "  1  a claim is refuted by an executed run",
             "  2  undecided, or the budget is used up",
-            "  3  the input is bad: an option, a name, a file, a protocol",
+            "  3  bad input: an option, name, file or protocol",
             "  4  internal error"
         })
 final class Commands {

@@ -31,7 +31,7 @@ final class WatchCommand implements Command {
     @Mixin
     ClassPathOption classPath;
 
-    @Option(names = "--quick", description = "Only look for mistakes, among few processes, and prove nothing.")
+    @Option(names = "--quick", description = "Only search small groups for counterexamples.")
     boolean quick;
 
     @Mixin

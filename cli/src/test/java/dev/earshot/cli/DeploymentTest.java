@@ -162,7 +162,7 @@ class DeploymentTest {
 
         assertThat(ran.both())
                 .contains("RESULT instances=" + instances + " decided=" + instances + " undecided=0 refuted=0")
-                .containsPattern("claims held.* \\d{3,} lock-step cuts");
+                .containsPattern("claims held.*\\d{3,} states checked");
         assertThat(ProcessHandle.current().children().flatMap(child -> child.info().commandLine().stream()))
                 .noneMatch(line -> line.contains("-UsePerfData"));
     }

@@ -62,7 +62,7 @@ class InferCommandTest {
         Ran inferred = ran("infer", "phase()", "");
 
         assertThat(inferred.exit()).isEqualTo(1);
-        assertThat(inferred.out()).contains("a run breaks a claim, and no invariant can mend that");
+        assertThat(inferred.out()).contains("a run violates a claim, so no invariant can prove it");
     }
 
     @Tag("heavy")

@@ -42,9 +42,9 @@ class RunCommandTest {
                   p1  decided 7 after 4 rounds
                   p2  decided 7 after 4 rounds
                   rounds closed: …
-                  14 claims held, each at 1 or more of 5 lock-step cuts
-                  heard-of sets, rounds in which they were: …
-                  safety: nothing is assumed, so what is proved of it applies
+                  14 claims held throughout (5 states checked)
+                  rounds that satisfied each predicate: …
+                  safety: no assumption is needed, so the proofs cover this run
                   all decide in a good phase: …
                   not checked: reachable claims; termination, unless its good rounds occurred
                   classes <hash>
@@ -96,7 +96,7 @@ class RunCommandTest {
         assertThat(text.out())
                 .startsWith(
                         "RAN 20 instances on Akka   BenOr   n=3, inputs true,true,true\n"
-                                + "  decided true in 20 instances\n  all had decided after 2 to 2 rounds, 2.00 in the mean\n  took ")
+                                + "  decided true in 20 instances\n  all had decided after 2 to 2 rounds, 2.00 on average\n  took ")
                 .endsWith("RESULT instances=20 decided=20 undecided=0 refuted=0 rounds=2 held=10 untested=0\n");
 
         JsonNode json = new ObjectMapper()
@@ -116,7 +116,7 @@ class RunCommandTest {
         assertThat(ran.out())
                 .contains(
                         "  p0  decided 7 after 4 rounds\n  p1  decided 7 after 4 rounds\n  p2  was down when the instance started\n")
-                .contains("  14 claims held, each at 1 or more of 5 lock-step cuts\n");
+                .contains("  14 claims held throughout (5 states checked)\n");
         assertThat(ran.exit()).isZero();
     }
 
@@ -145,7 +145,7 @@ class RunCommandTest {
         Ran ran = run("LastVoting", "--n", "2", "--inputs", "7,7", "--crash", "p0 + p1", "--instances", "5");
 
         assertThat(ran.out())
-                .contains("  no claim was looked at: there was no lock-step cut; of 5 instances no round was seen\n")
+                .contains("  no claim was checked: no global state was observed; of 5 instances no round was seen\n")
                 .endsWith("RESULT instances=5 decided=0 undecided=5 refuted=0 rounds=0 held=0 untested=14\n");
         assertThat(ran.exit()).isEqualTo(2);
     }
@@ -360,10 +360,8 @@ class RunCommandTest {
         assertThat(ran.out())
                 .startsWith("REFUTED  FloodMin.")
                 .contains(
-                        "  note: round 1 breaks the assumption \"synchronous-crash(f)\"; of such a run the specification claims"
-                                + " nothing\n"
-                                + "  late:    who was not heard of had crashed, or its message was lost or came after the time of"
-                                + " the round, as where a JVM is cold or a machine busy; try a longer timeout\n");
+                        "  note: round 1 breaks the assumption \"synchronous-crash(f)\"; the claims do not apply to such a run\n"
+                                + "  late:    a sender had crashed, or its message was lost or missed the timeout, as on a cold JVM or a busy machine; try a longer timeout\n");
         assertThat(ran.exit()).isEqualTo(1);
     }
 

@@ -195,7 +195,7 @@ class SimulateCommandTest {
 
         assertThat(ran.exit()).isEqualTo(2);
         assertThat(ran.out())
-                .contains("undecided: 1 run had no result of every process that is up within 2s of virtual time")
+                .contains("undecided: 1 run left a live process undecided after 2s of virtual time")
                 .contains("RESULT runs=1 decided=0 undecided=1 refuted=0 rounds=8 ");
     }
 

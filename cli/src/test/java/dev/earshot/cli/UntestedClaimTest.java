@@ -110,7 +110,7 @@ class UntestedClaimTest {
     void runs_and_replays_say_which_claims_were_asked_nowhere() throws IOException {
         Ran simulated = earshot("simulate", "--record", "run.itf.json");
         assertThat(simulated.out())
-                .contains("  1 claim held at each of 2 lock-step cuts; not looked at: \"nothing like this\"\n")
+                .contains("  1 claim held throughout (2 states checked); not checked: \"nothing like this\"\n")
                 .endsWith(" held=1 untested=1\n");
 
         JsonNode ran = new ObjectMapper()
@@ -122,7 +122,7 @@ class UntestedClaimTest {
 
         Ran replayed = Ran.in(folder, "replay", "run.itf.json");
         assertThat(replayed.out())
-                .contains("  1 claim held at every start of a round; not looked at: \"nothing like this\"\n")
+                .contains("  1 claim held at every start of a round; not checked: \"nothing like this\"\n")
                 .contains("RESULT held=1 refuted=0 ");
         assertThat(List.of(simulated.exit(), ran.at("/exit").intValue(), replayed.exit()))
                 .containsOnly(2);

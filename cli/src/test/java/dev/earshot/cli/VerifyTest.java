@@ -133,7 +133,7 @@ class VerifyTest {
         Ran replayed = earshot("replay", "target/earshot/verify-Hasty-n-1-2-or-3.itf.json", "--classpath", "classes");
         assertThat(replayed.out())
                 .startsWith("NOT INDUCTIVE  Hasty.n: 1, 2 or 3   n=4, 0 rounds, executed\n"
-                        + "  taken up in a state that may be unreachable\n")
+                        + "  the first state may be unreachable\n")
                 .endsWith("RESULT held=0 refuted=0 not_inductive=1 rounds=0 same=true\n");
         assertThat(replayed.exit()).isEqualTo(2);
     }

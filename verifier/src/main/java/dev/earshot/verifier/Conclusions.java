@@ -282,7 +282,7 @@ final class Conclusions {
         if (kind == Kind.REACHABLE) {
             return trace != null
                     ? new Verdict.Witnessed(trace)
-                    : unknown("no run that reaches it was found"
+                    : unknown("no run was found that reaches it"
                             + (isSearchedFully
                                     ? " within the budgets of the explorer, sampling and the solver"
                                     : " by a short search; the full one waits until all obligations are proved"));
@@ -304,7 +304,7 @@ final class Conclusions {
             return failed.get();
         }
         if (support.own().isEmpty()) {
-            return unknown("nothing is to be proved of it");
+            return unknown("it has no proof obligation");
         }
         List<String> unproved = unproved(support.shared().stream()
                 .filter(each -> !support.own().contains(each))
@@ -316,8 +316,8 @@ final class Conclusions {
             throw new AssertionError("an obligation that \"" + name + "\" rests on was passed over without a reason");
         }
         return unreached.contains(name)
-                ? unknown("it is proved from states that no run was found to reach, in groups of up to"
-                        + " seven processes, so it may say nothing: " + start(name))
+                ? unknown("the proof may be vacuous: no run of up to seven processes was found that reaches its start: "
+                        + start(name))
                 : proved;
     }
 

@@ -131,7 +131,7 @@ final class Meeting<P extends RoundProcess<?, ?>> {
         String groups = explored.stream().map(Explored::text).collect(Collectors.joining(", "));
         return Optional.of(
                 explored.stream().allMatch(group -> group.states() == 0)
-                        ? "no run was explored beside the proofs: " + groups
+                        ? "the proofs were not cross-checked by exploration: " + groups
                         : "explored " + groups + " as well: no executed run breaks what is proved");
     }
 

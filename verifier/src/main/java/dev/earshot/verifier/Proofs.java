@@ -168,14 +168,13 @@ final class Proofs<P extends RoundProcess<?, ?>> {
     private Optional<String> needless(Obligation obligation, Set<String> broken) {
         // where code throws in one place, it may be right in all others
         if (broken.contains(obligation.claim()) && !obligation.claim().equals(Obligations.DEFINEDNESS)) {
-            return Optional.of("no proof was looked for, since a run breaks \"" + obligation.claim() + "\"");
+            return Optional.of("no proof was attempted, since a run breaks \"" + obligation.claim() + "\"");
         }
         return session.system().claims().stream()
                 .filter(claim -> (claim.isInvariant() || claim.isLemma()) && broken.contains(claim.name()))
                 .filter(claim -> obligation.restsOnInvariants())
                 .findFirst()
-                .map(claim ->
-                        "no proof was looked for, since it rests on \"" + claim.name() + "\", which a run breaks");
+                .map(claim -> "no proof was attempted, since it rests on \"" + claim.name() + "\", which a run breaks");
     }
 
     private Map<Obligation, Decision> decide(
@@ -251,7 +250,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
                     false);
         }
         return options.quick()
-                ? passOver(obligation, "only mistakes were looked for, and no proof", false, start)
+                ? passOver(obligation, "a quick check only searches for counterexamples", false, start)
                 : prove(obligation, patience, isPure, start);
     }
 
@@ -267,13 +266,13 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         RoundRelation round = session.system().rounds().get(obligation.round());
         List<String> cures = new ArrayList<>();
         if (round.waiting().isEmpty()) {
-            cures.add("ask the mailbox and calculate with integers, as in 2 * in.size() > n()");
+            cures.add("use the methods of the mailbox and integer arithmetic, as in 2 * in.size() > n()");
         }
         if (!round.isOutputRead()) {
-            cures.add("put out what the state holds, and make texts of it elsewhere");
+            cures.add("return a value of the state from output(), and format it elsewhere");
         }
-        return "\"" + obligation.name() + "\" is about code that cannot be read as logic, so it is not proved that"
-                + " it does not throw; " + String.join("; ", cures);
+        return "\"" + obligation.name() + "\" concerns code that verify cannot read, which may therefore throw; "
+                + String.join("; ", cures);
     }
 
     /** Tries no proof, and shows a small counterexample if there is one. */
@@ -375,12 +374,10 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         }
         return switch (session.possibility(obligation)) {
             case SEEN -> verdict;
-            case NONE ->
-                new Verdict.Vacuous(
-                        "the premises contradict each other for every n, which was proved, so a proof says nothing");
+            case NONE -> new Verdict.Vacuous("the premises contradict each other for every n, so any proof is vacuous");
             case NOT_KNOWN ->
                 unknown("there is a proof, but no group was found that satisfies its premises, " + searched()
-                        + ", so it may say nothing");
+                        + ", so it may be vacuous");
         };
     }
 
@@ -390,9 +387,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         }
         if (obligation.kind() == Obligation.Kind.POSSIBLE) {
             return switch (session.possibility(obligation)) {
-                case NONE ->
-                    new Verdict.Vacuous(
-                            "that no heard-of sets satisfy it was proved for every n, so a proof says nothing");
+                case NONE -> new Verdict.Vacuous("no heard-of sets satisfy it for any n, so any proof is vacuous");
                 case SEEN ->
                     unknown("it is possible in small groups; that it is in all of n >= "
                             + Math.max(4, session.groups().least())

@@ -86,7 +86,7 @@ public record Report(
             List<String> notes = new ArrayList<>();
             if (!missed.isEmpty()) {
                 notes.add(missed.size() + " of " + ways
-                        + " ways that conditions can turn out were never executed beside what was read: "
+                        + " branch outcomes were not covered by translation validation: "
                         + String.join("; ", missed.subList(0, Math.min(TOLD, missed.size())))
                         + (missed.size() > TOLD ? "; …" : ""));
             }

@@ -276,7 +276,7 @@ final class RunSearches<P extends RoundProcess<?, ?>> {
             sampleOpen(SampledRuns.Stage.BRIEF, () -> false);
         }
         if (isInDoubt && broken.isEmpty() && areTrue.getAsBoolean()) {
-            notes.add("with the invariants that inference found all obligations are proved, so no run breaks a claim");
+            notes.add("the claims are true: adding the inferred invariants proves them");
             return;
         }
         List<StatedClaim> open = open(claim -> Floor.of(claim, failed).isPresent());

@@ -478,8 +478,9 @@ final class Verification<P extends RoundProcess<?, ?>> {
             List<String> notes = new ArrayList<>();
             decided.forEach((obligation, decision) -> decision.shown()
                     .filter(how -> obligation.kind() == Obligation.Kind.POSSIBLE && Obligations.smallestGroup(how) > 1)
-                    .ifPresent(how -> notes.add("\"" + obligation.name() + "\" is shown for a part of the groups: "
-                            + how.goal().label())));
+                    .ifPresent(how ->
+                            notes.add("\"" + obligation.name() + "\" is known to be satisfiable only for some n: "
+                                    + how.goal().label())));
             return notes;
         }
     }

@@ -260,9 +260,8 @@ public final class Verifier {
                 - asked.terminations().size();
         return count == 0
                 ? Optional.empty()
-                : Optional.of(
-                        "only some claims were asked for, and the invariants, on which they rest: nothing is said of "
-                                + count + (count == 1 ? " other claim" : " others"));
+                : Optional.of("only the selected claims and the invariants were verified, and not " + count
+                        + (count == 1 ? " other claim" : " others"));
     }
 
     /** A note that checks timed out, if any did. */

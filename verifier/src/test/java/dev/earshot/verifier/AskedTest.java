@@ -110,9 +110,7 @@ class AskedTest {
         assertThat(report.claims()).extracting(ClaimReport::name).containsExactly("values are inputs", "values sink");
         assertThat(report.claims()).allMatch(claim -> claim.verdict() instanceof Verdict.Proved);
         assertThat(report.notes())
-                .contains(
-                        "only some claims were asked for, and the invariants, on which they rest: nothing is said of 2"
-                                + " others");
+                .contains("only the selected claims and the invariants were verified, and not 2" + " others");
         assertThat(report.exitCode()).isZero();
         assertThatThrownBy(() -> verified(ToyBudget.options(), Set.of("values rise")))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -132,7 +130,7 @@ class AskedTest {
                         .schedule());
         assertThat(quick.claims()).noneMatch(claim -> claim.verdict().isGood());
         assertThat(verdict(quick, "values sink")).isInstanceOfSatisfying(Verdict.Unknown.class, unknown -> {
-            assertThat(unknown.why()).isEqualTo("only mistakes were looked for, and no proof");
+            assertThat(unknown.why()).isEqualTo("a quick check only searches for counterexamples");
             assertThat(unknown.held()).isPresent();
         });
     }

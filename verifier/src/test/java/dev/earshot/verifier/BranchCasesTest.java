@@ -133,7 +133,7 @@ class BranchCasesTest {
                 List.of("Look.update: a(p) = 1", "Look.update: b(p) = 1", "init: c(p) < 0", "init: d(p) < 0");
 
         assertThat(new Report.Validation(2000, 9, 52, 47, 1, missed, 0).notes())
-                .containsExactly("4 of 52 ways that conditions can turn out were never executed beside what was read:"
+                .containsExactly("4 of 52 branch outcomes were not covered by translation validation:"
                         + " Look.update: a(p) = 1; Look.update: b(p) = 1; init: c(p) < 0; …");
         assertThat(new Report.Validation(2000, 9, 52, 51, 1, List.of(), 3).notes())
                 .isEmpty();

@@ -91,7 +91,7 @@ class BranchesTest {
         assertThat(report.notes())
                 .contains("at least 1 of 2 branches of send and update can be taken from a state that satisfies the"
                         + " invariants")
-                .anyMatch(note -> note.contains("it is not known whether the code goes where 51 <= "));
+                .anyMatch(note -> note.contains("it is unknown whether a branch is taken where 51 <= "));
     }
 
     @Test

@@ -98,8 +98,8 @@ class GroupsTest {
         Verdict verdict = verdict(p -> 5 < p.n() && p.n() < 3);
 
         assertThat(verdict)
-                .isEqualTo(new Verdict.Vacuous(
-                        "the premises contradict each other for every n, which was proved, so a proof says nothing"));
+                .isEqualTo(
+                        new Verdict.Vacuous("the premises contradict each other for every n, so any proof is vacuous"));
     }
 
     @Test
@@ -110,7 +110,7 @@ class GroupsTest {
             assertThat(unknown.why())
                     .isEqualTo(
                             "there is a proof, but no group was found that satisfies its premises, and none that the constraints"
-                                    + " allow at all, so it may say nothing");
+                                    + " allow at all, so it may be vacuous");
             assertThat(unknown.held()).isEmpty();
             assertThat(unknown.leaf()).isEmpty();
             assertThat(unknown.hint())

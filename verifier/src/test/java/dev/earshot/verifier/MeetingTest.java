@@ -158,7 +158,8 @@ class MeetingTest {
                 new Report.Explored(2, Map.of(), 0, 0, false, 0, "n=2 (nothing, for the constraints exclude it)");
 
         assertThat(Meeting.note(List.of(excluded)))
-                .hasValue("no run was explored beside the proofs: n=2 (nothing, for the constraints exclude it)");
+                .hasValue(
+                        "the proofs were not cross-checked by exploration: n=2 (nothing, for the constraints exclude it)");
     }
 
     @Test

@@ -175,8 +175,7 @@ class RestingTest {
                         Verdict.Unknown.class,
                         unknown -> assertThat(unknown.why())
                                 .matches(
-                                        "it is proved from states that no run was found to reach, in groups of up to seven"
-                                                + " processes, so it may say nothing: \"nine steps are done\""
+                                        "the proof may be vacuous: no run of up to seven processes was found that reaches its start: \"nine steps are done\""
                                                 + " \\(RestingTest\\.java:\\d+\\)"));
     }
 

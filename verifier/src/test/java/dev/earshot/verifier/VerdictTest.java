@@ -351,7 +351,7 @@ class VerdictTest {
                                 .isEqualTo(
                                         "there is a proof, but no group was found that satisfies its premises, among those of"
                                                 + " n = 1, 2, 3, 4, with few values and integers near 0 and the constants"
-                                                + " in the code, so it may say nothing"));
+                                                + " in the code, so it may be vacuous"));
     }
 
     @Tag("medium")
@@ -399,7 +399,7 @@ class VerdictTest {
                         .verify(Protocol.of(Cautious::new, specification))
                         .notes())
                 .contains(
-                        "\"possible in Count: two are heard\" is shown for a part of the groups: all hear of all, n >= 2");
+                        "\"possible in Count: two are heard\" is known to be satisfiable only for some n: all hear of all, n >= 2");
     }
 
     @Test

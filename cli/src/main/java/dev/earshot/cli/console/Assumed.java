@@ -12,7 +12,7 @@ import java.util.Optional;
 /** What a specification assumes of heard-of sets. */
 public final class Assumed {
     /** The consequence of a broken assumption; follows {@link #broken} in a sentence. */
-    public static final String CONSEQUENCE = "; of such a run the specification claims nothing";
+    public static final String CONSEQUENCE = "; the claims do not apply to such a run";
 
     private Assumed() {}
 

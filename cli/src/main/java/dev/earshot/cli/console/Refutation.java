@@ -44,8 +44,7 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
                         && trace.schedule().rounds().stream()
                                 .allMatch(round -> round.altered().isEmpty())
                         && Assumed.broken(protocol, trace.schedule()).isPresent()
-                ? "  late:    who was not heard of had crashed, or its message was lost or came after the time of the round,"
-                        + " as where a JVM is cold or a machine busy; try a longer timeout\n"
+                ? "  late:    a sender had crashed, or its message was lost or missed the timeout, as on a cold JVM or a busy machine; try a longer timeout\n"
                 : "";
     }
 
@@ -76,7 +75,7 @@ public record Refutation<P extends RoundProcess<?, ?>>(Protocol<P> protocol, Tra
                 + trace.schedule().n() + ", "
                 + Words.count(trace.schedule().rounds().size(), "round")
                 + (shrunk ? " (shrunk)" : "") + ", " + done + "\n"
-                + (isFromInitialState() ? "" : "  taken up in a state that may be unreachable\n") + "  "
+                + (isFromInitialState() ? "" : "  the first state may be unreachable\n") + "  "
                 + violation.falsePart() + (place.isEmpty() ? "" : "   " + place) + "\n" + ClaimQuote.of(trace) + table
                 + outside;
     }

@@ -32,16 +32,12 @@ public final class Words {
     public static String held(Looked at, String thing) {
         String unseen = at.unseen() == 0 ? "" : "; of " + count(at.unseen(), thing) + " no round was seen";
         if (at.cuts() == 0) {
-            return "no claim was looked at: there was no lock-step cut" + unseen;
+            return "no claim was checked: no global state was observed" + unseen;
         }
-        long least = at.held().values().stream()
-                .filter(cuts -> cuts > 0)
-                .min(Long::compare)
-                .orElse(0L);
-        String where = least == at.cuts()
-                ? (least == 1 ? " held at " : " held at each of ") + count(at.cuts(), "lock-step cut")
-                : " held, each at " + least + " or more of " + count(at.cuts(), "lock-step cut");
-        return (least == 0 ? "no claim was looked at" : count(held(at.held()), "claim") + where)
+        return (held(at.held()) == 0
+                        ? "no claim was checked"
+                        : count(held(at.held()), "claim") + " held throughout (" + count(at.cuts(), "state")
+                                + " checked)")
                 + notLookedAt(at.held())
                 + unseen;
     }
@@ -56,7 +52,7 @@ public final class Words {
                         .limit(3)
                         .map(claim -> '"' + claim.getKey() + '"')
                         .collect(Collectors.joining(
-                                ", ", "; not looked at: ", untested > 3 ? " and " + (untested - 3) + " more" : ""));
+                                ", ", "; not checked: ", untested > 3 ? " and " + (untested - 3) + " more" : ""));
     }
 
     /** How many claims were evaluated at least once, and held. */

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Makes certificates for tests. */
 @picocli.CommandLine.Command(
         name = "certificates",
-        description = "Make an authority and certificates for a group and its client, for tests.")
+        description = "Create a certificate authority and certificates for a group and its client, for tests.")
 public final class CertificatesCommand implements Command {
     @Parameters(paramLabel = "GROUP", description = "The file of the group, in HOCON.")
     Path file;

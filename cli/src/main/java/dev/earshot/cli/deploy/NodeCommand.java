@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "node",
         description = {
-            "Run one process of a group on several machines, until it is told to end.",
+            "Run one process of a group on several machines, until it is stopped.",
             "It goes on where its journal ends. Without one it waits until all others are up."
         })
 public final class NodeCommand implements Command {

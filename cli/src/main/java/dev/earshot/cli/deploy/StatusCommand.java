@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "status",
         description = {
-            "Show how the members of a group are.",
+            "Show the status of each member of a group.",
             "The exit code is 2 unless all are up and hear each other."
         })
 public final class StatusCommand extends Question {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** Runs a worker for experiments. */
 @picocli.CommandLine.Command(
         name = "worker",
-        description = "Make runs for experiment, simulate and sample with --workers, until it is told to end.")
+        description = "Execute runs for experiment, simulate and sample with --workers, until it is stopped.")
 public final class WorkerCommand implements Command {
     @Mixin
     GroupFileOptions file;

@@ -62,7 +62,7 @@ import picocli.CommandLine.Parameters;
         name = "experiment",
         subcommands = {CompareCommand.class, MergeCommand.class},
         description = {
-            "Run every combination of the settings in FILE, and report latencies, costs and what networks did.",
+            "Run every combination of the settings in FILE, and report latencies and costs.",
             "A sweep that was interrupted goes on where it was when it is started again with the same --out."
         })
 public final class ExperimentCommand extends Question implements Shardable {

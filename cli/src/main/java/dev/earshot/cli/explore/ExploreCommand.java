@@ -65,7 +65,7 @@ public final class ExploreCommand implements Command {
     @Parameters(
             arity = "0..*",
             paramLabel = "PROTOCOL",
-            description = "Names that list prints, or classes on --classpath.")
+            description = "Names from the catalogue, or classes on --classpath.")
     List<String> names = List.of();
 
     @Option(names = "--all", description = "Explore every protocol that list prints.")

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "serve",
         description = {
-            "Run one member of a key-value store for Redis clients, until it is told to end.",
+            "Run one member of a key-value store for Redis clients, until it is stopped.",
             "A port beyond loopback needs TLS and a password."
         })
 final class ServeCommand implements Command {

@@ -14,10 +14,7 @@ import picocli.CommandLine.Option;
 
 /** Where the operator's own classes are. */
 public final class ClassPathOption {
-    @Option(
-            names = "--classpath",
-            paramLabel = "PATH",
-            description = "Jars and folders of class files in which to look for a PROTOCOL named by its class.")
+    @Option(names = "--classpath", paramLabel = "PATH", description = "Jars and folders with your compiled classes.")
     String text;
 
     /** For the Maven plugin, whose modules share one JVM and its system properties. */

@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 /** Which algorithm, with which parameters. */
 public final class ProtocolOptions {
-    @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
     String name;
 
     @Mixin

@@ -13,8 +13,7 @@ public final class WorkersOption {
     @Option(
             names = "--workers",
             paramLabel = "GROUP",
-            description =
-                    "Have the runs made by the workers at the addresses in this file, unless they are in real time. Results do not depend on it.")
+            description = "Distribute simulated runs to the workers in this group file. Results do not depend on it.")
     Path file;
 
     @Mixin

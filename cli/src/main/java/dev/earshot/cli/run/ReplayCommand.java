@@ -32,9 +32,8 @@ import picocli.CommandLine.TypeConversionException;
 @picocli.CommandLine.Command(
         name = "replay",
         description = {
-            "Execute the run in FILE again, in lock-step rounds or on Akka, and watch its claims.",
-            "FILE is one that verify, explore, sample or run has written. Where the code does something else than was"
-                    + " recorded, that is said, and the exit code is 2 unless a claim is refuted. On Akka every process"
+            "Execute the run in FILE again, in lock-step rounds or on Akka, and check its claims.",
+            "FILE is one that verify, explore, sample or run has written. If the code departs from the recording, the exit code is 2 unless a claim is refuted. On Akka every process"
                     + " hears just whom it heard, and its states are compared with those of lock-step.",
             "--cut, --add and --hear change the schedule first. They number rounds as the table does, from 1."
         })

@@ -159,7 +159,7 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
             if (rounds.getCount() > 0) {
                 lines.add(String.format(
                         Locale.ROOT,
-                        "%s had decided after %d to %d rounds, %.2f in the mean",
+                        "%s had decided after %d to %d rounds, %.2f on average",
                         tally.unwatched().isPresent() ? "those who told a result" : "all",
                         rounds.getMin(),
                         rounds.getMax(),

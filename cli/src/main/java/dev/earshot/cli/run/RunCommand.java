@@ -39,8 +39,8 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
         name = "run",
         description = {
-            "Run PROTOCOL on Akka, in this JVM or in one for each process, and watch its claims.",
-            "Claims are watched at the lock-step cuts of the run: every process at the start of the same round."
+            "Run PROTOCOL on Akka, in this JVM or in one for each process, and check its claims.",
+            "Claims are checked on the states that all processes had at the start of each round."
         })
 public final class RunCommand extends Question {
     /** What one instance takes at one process, with its record and its messages. */
@@ -79,8 +79,7 @@ public final class RunCommand extends Question {
             paramLabel = "SEED",
             defaultValue = "0",
             converter = OptionValues.Seed.class,
-            description = "The seed of coins, losses and delays; threads do not repeat themselves all the same"
-                    + " (default: 0).")
+            description = "The seed of coins, losses and delays; thread scheduling still varies" + " (default: 0).")
     long seed;
 
     @Option(

@@ -42,8 +42,8 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
         name = "sample",
         description = {
-            "Run PROTOCOL in lock-step rounds on random heard-of sets and watch its claims.",
-            "A false claim is shown by the smallest run that was found, which replay executes again."
+            "Run PROTOCOL in lock-step rounds on random heard-of sets and check its claims.",
+            "A counterexample is shrunk, and saved for replay."
         })
 public final class SampleCommand extends Question implements Shardable {
     @Mixin
@@ -72,7 +72,7 @@ public final class SampleCommand extends Question implements Shardable {
             paramLabel = "SEED",
             defaultValue = "0",
             converter = OptionValues.Seed.class,
-            description = "What decides the runs, the other options being equal (default: 0).")
+            description = "The random seed (default: 0).")
     long seed;
 
     @Option(

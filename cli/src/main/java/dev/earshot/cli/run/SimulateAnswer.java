@@ -48,9 +48,8 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
                     + " broke an assumption on heard-of sets" + Assumed.CONSEQUENCE + "\n");
         }
         if (undecided > 0) {
-            text.append("  undecided: " + Words.count(undecided, "run") + " had no result of every process that is up"
-                    + " within " + setting.texts().get(Key.LIMIT)
-                    + " of virtual time; try a longer --limit or another --timeout\n");
+            text.append("  undecided: " + Words.count(undecided, "run") + " left a live process undecided after "
+                    + setting.texts().get(Key.LIMIT) + " of virtual time; try a longer --limit or another --timeout\n");
         }
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));
         return RunAnswer.account(
@@ -108,7 +107,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
             lines.addAll(outcomes());
             lines.add(RunAnswer.closings(all.first().episode().record()));
             lines.add(Words.count(all.messages(), "message") + " sent, "
-                    + all.first().counts().late() + " of them came after their round");
+                    + all.first().counts().late() + " of them late");
         } else {
             all.results().forEach((value, count) -> lines.add("decided " + value + " in " + Words.count(count, "run")));
             if (all.decided() > 0) {
@@ -118,7 +117,7 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
                         + millis(times.get((times.size() - 1) / 2)) + " in the median");
                 lines.add(String.format(
                         Locale.ROOT,
-                        "after %d to %d rounds, %.2f in the mean%s",
+                        "after %d to %d rounds, %.2f on average%s",
                         all.rounds().getMin(),
                         all.rounds().getMax(),
                         all.rounds().getAverage(),

@@ -40,8 +40,8 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
         name = "simulate",
         description = {
-            "Run PROTOCOL in virtual time, and watch its claims. The same seed gives the same run, on any machine.",
-            "What goes wrong is said in the words of experiments; docs/formats/experiment.md explains them."
+            "Run PROTOCOL in virtual time, and check its claims. The same seed gives the same run, on any machine.",
+            "Faults and timeouts are written as in experiment files: see docs/formats/experiment.md."
         })
 public final class SimulateCommand extends Question implements Shardable {
     private static final int MAX_RUNS = 1_000_000_000;
@@ -61,7 +61,7 @@ public final class SimulateCommand extends Question implements Shardable {
             paramLabel = "SEED",
             defaultValue = "0",
             converter = OptionValues.Seed.class,
-            description = "The seed of all that is drawn at random (default: 0).")
+            description = "The random seed (default: 0).")
     long seed;
 
     @Option(
@@ -69,7 +69,7 @@ public final class SimulateCommand extends Question implements Shardable {
             paramLabel = "COUNT",
             defaultValue = "1",
             converter = OptionValues.Positive.class,
-            description = "How many runs, with as many seeds from --seed on (default: 1).")
+            description = "The number of runs, with consecutive seeds (default: 1).")
     int runs;
 
     @Option(

@@ -36,8 +36,9 @@ public final class UiCommand implements Command {
     @Parameters(
             arity = "0..1",
             paramLabel = "PROTOCOL|FILE",
-            description = "A name that list prints, a class on --classpath, or a kept run, FILE.itf.json. Without one,"
-                    + " choose in the page.")
+            description =
+                    "A name from the catalogue, a class on --classpath, or a kept run, FILE.itf.json. Without one,"
+                            + " choose in the page.")
     @Nullable
     String subject;
 

@@ -35,12 +35,11 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "explain",
         description = {
-            "Tell for each claim of PROTOCOL which invariants and assumptions its proof for every n needs, and which of"
-                    + " them none needs.",
-            "What is not proved is left to verify. Whether less can be assumed, --weaken tells."
+            "List the invariants and assumptions that each proof of PROTOCOL uses.",
+            "Use verify for claims that are not proved, and --weaken to try weaker assumptions."
         })
 public final class ExplainCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
     String name;
 
     @Mixin

@@ -35,10 +35,10 @@ import picocli.CommandLine.Parameters;
         name = "infer",
         description = {
             "Find invariants from which the claims of PROTOCOL follow, and print them as Java to paste.",
-            "What is printed is then compiled and verified with the claims; the exit code is that of verify."
+            "The invariants are compiled and verified with the claims; the exit code is that of verify."
         })
 public final class InferCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
     String name;
 
     @Mixin
@@ -148,11 +148,11 @@ public final class InferCommand extends Question {
                 found.statements().isEmpty()
                         ? "the claims need no further invariant\n"
                         : "paste the statements into specify(): with them the claims are proved\n";
-            case REFUTED -> "a run breaks a claim, and no invariant can mend that\n";
+            case REFUTED -> "a run violates a claim, so no invariant can prove it\n";
             case UNDECIDED ->
                 (found.isExhausted()
                                 ? "the budget of counterexamples is used up"
-                                : "not all claims are proved from what the templates give")
+                                : "the candidate invariants do not prove all claims")
                         + "; state the main idea of the algorithm as an invariant, and infer the rest\n";
             case BAD_INPUT, INTERNAL_ERROR -> "";
         };

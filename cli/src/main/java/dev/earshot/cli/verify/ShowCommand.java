@@ -26,12 +26,11 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "show",
         description = {
-            "Show what is read from the class files of PROTOCOL, as relations, and what is to be proved of it, an obligation"
-                    + " in each line.",
+            "Print the transition relation and proof obligations of PROTOCOL.",
             "Nothing is proved, and parameters stand for all their values."
         })
 public final class ShowCommand extends Question {
-    @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
     String name;
 
     @Mixin

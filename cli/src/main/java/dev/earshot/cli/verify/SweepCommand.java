@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         name = "sweep",
         description = {
-            "Tell for ranges of the parameters of PROTOCOL where its claims are proved, refuted or unknown.",
+            "Verify PROTOCOL for each combination of parameter values.",
             "Values that its constraints exclude are tried too; the exit code speaks of those that they allow, if there are any."
         })
 public final class SweepCommand extends Question {
@@ -43,7 +43,7 @@ public final class SweepCommand extends Question {
     private static final int LARGEST_EXPLORED = 16;
     private static final int MOST = 10_000;
 
-    @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
     String name;
 
     @Mixin

@@ -45,20 +45,16 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Prove the claims of each PROTOCOL for every n, or show an executed run that breaks them.",
-            "Parameters are proved for all values that the algorithm allows. What is neither proved nor refuted is said to"
-                    + " be unknown, and the exit code is not 0."
+            "Parameters are proved for all values that the algorithm allows. A claim that is neither proved nor refuted gives exit code 2."
         })
 public final class VerifyCommand implements Command {
     @Parameters(
             arity = "0..*",
             paramLabel = "PROTOCOL",
-            description = "Names that list prints, or classes on --classpath.")
+            description = "Names from the catalogue, or classes on --classpath.")
     List<String> names = List.of();
 
-    @Option(
-            names = "--all",
-            description =
-                    "Verify every protocol that list prints. One that it calls not proved is left out, and a line says why.")
+    @Option(names = "--all", description = "Verify the whole catalogue, except the protocols that have no proof.")
     boolean all;
 
     @Mixin
@@ -75,15 +71,13 @@ public final class VerifyCommand implements Command {
     @Option(
             names = "--claim",
             paramLabel = "NAME",
-            description =
-                    "Verify only the claim with this name, and the invariants, on which it rests; may be given more than once.")
+            description = "Verify only this claim and the invariants; may be given more than once.")
     List<String> claims = List.of();
 
     @Option(
             names = "--quick",
             description =
-                    "Only look for mistakes, among few processes, and prove nothing: an answer takes seconds. What is not"
-                            + " refuted is unknown, unless its proof is kept.")
+                    "Only search small groups for counterexamples: an answer takes seconds. Other claims are unknown, unless their proofs are cached.")
     boolean quick;
 
     @Option(
@@ -106,8 +100,7 @@ public final class VerifyCommand implements Command {
             names = "--out",
             paramLabel = "DIR",
             description =
-                    "Write the report to a file in this folder, and to stdout what a person reads. Runs that break a"
-                            + " claim are kept there too (default for them: target/earshot).")
+                    "Write the report to this folder, and a summary to stdout. Counterexamples are saved there too (default for them: target/earshot).")
     Path folder;
 
     @Option(
@@ -115,9 +108,8 @@ public final class VerifyCommand implements Command {
             paramLabel = "COUNT",
             defaultValue = "2000",
             converter = OptionValues.Positive.class,
-            description =
-                    "In how many random cases what was read from the class files is compared with the running code"
-                            + " (default: 2000).")
+            description = "The number of random tests that compare the translation with the running code"
+                    + " (default: 2000).")
     int cases;
 
     @Option(
@@ -141,12 +133,12 @@ public final class VerifyCommand implements Command {
             paramLabel = "SEEDS",
             converter = OptionValues.Positive.class,
             description =
-                    "Prove everything anew with so many seeds of the solver, and name the obligations whose verdict or effort depends on the seed. The report is that of the worst seed.")
+                    "Repeat all proofs with this many solver seeds, and name the obligations whose verdict or effort depends on the seed. The report is that of the worst seed.")
     Integer seeds;
 
     @Option(
             names = "--no-cache",
-            description = "Verify everything anew. Otherwise proofs and checks whose inputs have not changed are taken"
+            description = "Ignore the cache. Otherwise proofs and checks whose inputs have not changed are taken"
                     + " from ~/.cache/earshot, or from below $XDG_CACHE_HOME.")
     boolean noCache;
 
@@ -158,10 +150,7 @@ public final class VerifyCommand implements Command {
                             + " last argument, with the instances that the proof used. Everything is proved anew.")
     String second;
 
-    @Option(
-            names = "--annotations",
-            description =
-                    "Also print what does not hold as workflow commands, which GitHub shows at the lines concerned.")
+    @Option(names = "--annotations", description = "Also print failures as GitHub annotations.")
     boolean annotations;
 
     @Mixin

@@ -101,7 +101,7 @@ public record RunFacts(
         List<String> lines = new ArrayList<>();
         List<String> held = new ArrayList<>();
         predicates.forEach((name, each) -> held.add(name + " " + each.rounds() + "/" + each.asked()));
-        lines.add("heard-of sets, rounds in which they were: "
+        lines.add("rounds that satisfied each predicate: "
                 + (held.isEmpty() ? "no round was seen" : String.join(", ", held)));
         if (!safety.isEmpty()) {
             lines.add("safety: " + safetyApplies());
@@ -119,7 +119,7 @@ public record RunFacts(
                     + (broken.get().round() + 1) + ", so nothing that is proved of it applies";
         }
         if (assumptions.isEmpty()) {
-            return "nothing is assumed, so what is proved of it applies";
+            return "no assumption is needed, so the proofs cover this run";
         }
         return "the assumption " + String.join(" and ", assumptions)
                 + " held in every round, so what is proved of it applies";

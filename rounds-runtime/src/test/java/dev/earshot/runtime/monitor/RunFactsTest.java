@@ -62,7 +62,7 @@ class RunFactsTest {
         assertThat(facts.goodPhases()).hasSize(1);
         assertThat(facts.goodPhases().get(0).good()).contains(new GoodPhaseWatch.Span(1, 2));
         assertThat(String.join("\n", facts.lines()))
-                .contains("nothing is assumed, so what is proved of it applies")
+                .contains("no assumption is needed, so the proofs cover this run")
                 .contains("a good phase began in round 2, so after round 3 all have decided");
     }
 
@@ -104,7 +104,7 @@ class RunFactsTest {
         assertThat(facts.keptAssumptions()).isFalse();
         assertThat(facts.lines())
                 .contains(
-                        "heard-of sets, rounds in which they were: no round was seen",
+                        "rounds that satisfied each predicate: no round was seen",
                         "safety: no round was seen, so nothing is known of it");
     }
 

@@ -210,7 +210,7 @@ final class FalseObligations {
                 "it does not follow from the invariants"
                         + (open.kind() == Obligation.Kind.LINK
                                 ? " and the conditions of this good round"
-                                : "; no run was found that breaks it, so one is probably missing"),
+                                : ", yet no run was found that breaks it, so an invariant is probably missing"),
                 next);
     }
 

@@ -123,7 +123,7 @@ public final class Reader {
         return system.rounds().stream()
                 .filter(round -> protocol.isAltered() && round.sends() != Literal.TRUE)
                 .map(
-                        round -> "in " + round.name()
-                                + " not all send to all, and only what is sent can be altered; if a forged message could matter there, say silence by a message");
+                        round -> "in round " + round.name()
+                                + " a liar cannot forge a message that the code does not send; send an empty one to cover that");
     }
 }

@@ -242,7 +242,7 @@ final class Explanation {
     static Optional<String> bounded(Verdict.Unknown unknown) {
         return unknown.held()
                 .map(held -> "it holds for " + held + " and at most " + held.values()
-                        + " values of a type, which is no proof for others");
+                        + " values of a type, which proves nothing for larger groups");
     }
 
     private static void run(StringBuilder text, Finding finding, VerdictKind outcome, Trace trace) {

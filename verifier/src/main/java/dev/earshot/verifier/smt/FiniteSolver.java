@@ -65,8 +65,7 @@ final class FiniteSolver {
         } catch (ArithmeticException e) {
             // a sum of such numbers exceeds the supported integers
         }
-        return new SearchResult.GaveUp(
-                "integers far from 0, of which the formulas speak, are not all searched", effort);
+        return new SearchResult.GaveUp("large integers were skipped", effort);
     }
 
     /**

@@ -107,8 +107,8 @@ public final class Forms {
                                 + " differ in the structure\n" + found.structure());
                     }
                     if (search instanceof SearchResult.GaveUp gaveUp && gap.isEmpty()) {
-                        gap = Optional.of("among n = " + n + " it is not known whether the form of " + part
-                                + " that is proved says what was read: " + gaveUp.reason());
+                        gap = Optional.of(
+                                "a self-check of " + part + " did not finish for n = " + n + ": " + gaveUp.reason());
                     }
                 }
                 return gap;

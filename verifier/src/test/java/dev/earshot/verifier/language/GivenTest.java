@@ -126,7 +126,7 @@ class GivenTest {
 
         assertThat(report(years).notes())
                 .contains(
-                        "no run was explored beside the proofs: n=2 (nothing: no inputs that were tried among 2 are as"
+                        "the proofs were not cross-checked by exploration: n=2 (nothing: no inputs that were tried among 2 are as"
                                 + " given: \"inputs are years\"), n=3 (nothing: no inputs that were tried among 3 are as given:"
                                 + " \"inputs are years\")");
     }

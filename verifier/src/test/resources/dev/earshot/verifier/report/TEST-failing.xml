@@ -56,7 +56,7 @@ NOT INDUCTIVE n=3                   Vote keeps it     ToyOneThirdRule.java:57   
       <error message="UNKNOWN, holds for n=2..4 with integers -1..3 and near 500 (ToyOneThirdRule.java:84)" type="unknown">
 UNKNOWN  HalfRule.validity   ToyOneThirdRule.java:84
   why: the budget of 3,000,000 rlimit is used up
-  it holds for n=2..4 with integers -1..3 and near 500 and at most 3 values of a type, which is no proof for others
+  it holds for n=2..4 with integers -1..3 and near 500 and at most 3 values of a type, which proves nothing for larger groups
   what could not be proved:
     x(p) = x0(q)
     |- x'(p) = x0(q)

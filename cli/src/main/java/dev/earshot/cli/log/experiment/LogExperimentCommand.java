@@ -48,7 +48,7 @@ public final class LogExperimentCommand implements Command {
     @Mixin
     Help help = new Help();
 
-    @Parameters(paramLabel = "PROTOCOL", description = "A name that list prints, or a class on --classpath.")
+    @Parameters(paramLabel = "PROTOCOL", description = "A name from the catalogue, or a class on --classpath.")
     List<String> names = new ArrayList<>();
 
     @Mixin
