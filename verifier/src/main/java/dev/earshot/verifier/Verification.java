@@ -470,7 +470,8 @@ final class Verification<P extends RoundProcess<?, ?>> {
                             notes,
                             branches.map(BranchNotes::await).orElse(List.of()),
                             runs.notes(),
-                            ReportNotes.onSelfChecks(Meeting.note(explored).stream().toList()))));
+                            ReportNotes.onSelfChecks(
+                                    Meeting.note(explored).stream().toList()))));
         }
 
         /** Assumptions and conditions that are known to be possible in larger groups only. */

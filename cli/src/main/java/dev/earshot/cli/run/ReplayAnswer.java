@@ -170,6 +170,10 @@ record ReplayAnswer<P extends RoundProcess<?, ?>>(
 
     private static String table(Trace trace, Window window) {
         RunView run = RunView.of(trace);
-        return window.within(run).equals(Window.all(run)) ? RunTable.of(trace) : RunTable.of(run, window);
+        return window.firstStep() == 0
+                        && window.lastStep() >= run.last()
+                        && window.processes().size() == run.n()
+                ? RunTable.of(trace)
+                : RunTable.of(run, window);
     }
 }

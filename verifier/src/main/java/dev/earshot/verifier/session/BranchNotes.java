@@ -66,7 +66,8 @@ public final class BranchNotes {
         // several branches of one line may read the same
         return ReportNotes.joined(lines.stream()
                 .distinct()
-                .<List<String>>map(line -> dead.contains(line) ? List.of(line) : ReportNotes.onSelfChecks(List.of(line)))
+                .<List<String>>map(
+                        line -> dead.contains(line) ? List.of(line) : ReportNotes.onSelfChecks(List.of(line)))
                 .toList());
     }
 }
