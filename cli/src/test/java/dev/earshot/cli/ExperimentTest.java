@@ -218,7 +218,7 @@ class ExperimentTest {
         assertThat(ran.exit()).isEqualTo(1);
         assertThat(ran.out())
                 .startsWith("REFUTED  FloodMin.")
-                .contains("of such a run the specification claims nothing")
+                .contains("the claims do not apply to such a run")
                 .contains("replay:  ./earshot replay ");
         String file = ran.out()
                 .lines()
@@ -249,8 +249,7 @@ class ExperimentTest {
                 "engine=akka");
 
         assertThat(ran.exit()).isEqualTo(1);
-        assertThat(ran.out())
-                .contains("  late:    who was not heard of had crashed, or its message was lost or came after");
+        assertThat(ran.out()).contains("  late:    a sender had crashed, or its message was lost or missed");
     }
 
     @Tag("medium")

@@ -21,8 +21,8 @@ final class CatalogProofs {
     private static final int VALIDATION_CASES = 20;
 
     /** Whether a report has such a note depends on the solver's effort, so golden files leave it out. */
-    private static final Pattern OUT_OF_EFFORT = Pattern.compile(
-            "among n = \\d+ it is not known whether the form of (.*) that is proved .* units is exhausted");
+    private static final Pattern OUT_OF_EFFORT =
+            Pattern.compile("a self-check of (.*) did not finish .* units is exhausted");
 
     /** The only rounds that may have such a note. */
     private static final Map<String, String> HARD_TO_VALIDATE = Map.of(

@@ -87,11 +87,11 @@ class BranchesTest {
             spec.invariant("anything", g -> true);
         }));
 
-        assertThat(report.notes()).noneMatch(note -> note.contains("never goes"));
+        assertThat(report.notes()).noneMatch(note -> note.contains("never taken"));
         assertThat(report.notes())
                 .contains("at least 1 of 2 branches of send and update can be taken from a state that satisfies the"
                         + " invariants")
-                .anyMatch(note -> note.contains("it is unknown whether a branch is taken where 51 <= "));
+                .anyMatch(note -> note.contains("it is not known whether the code goes where 51 <= "));
     }
 
     @Test

@@ -172,6 +172,6 @@ class EnoughTest {
         assertThat(open(report)).containsExactly("enough() of Only is defined");
         assertThat(report.claims()).noneMatch(it -> it.verdict() instanceof Verdict.Proved);
         assertThat(report.claims().get(0).verdict().toString())
-                .contains("\"enough() of Only is defined\" is about code that cannot be read as logic");
+                .contains("\"enough() of Only is defined\" concerns code that verify cannot read");
     }
 }

@@ -167,8 +167,7 @@ class FormsTest {
 
         assertThat(open)
                 .contains(
-                        "among n = 1 it is not known whether the form of the claims that is proved says what was read:"
-                                + " the budget of 1 units is exhausted");
+                        "a self-check of the claims did not finish for n = 1:" + " the budget of 1 units is exhausted");
     }
 
     @Test

@@ -365,8 +365,8 @@ class VerdictTest {
                 .isEqualTo(
                         "5 of 6 branches of send and update can be taken from a state that satisfies the invariants");
         assertThat(notes.get(2))
-                .matches("VerdictTest\\.java:\\d+ in round Count: the code never goes where steps\\(p\\) < 0;"
-                        + " that is impossible for every n");
+                .matches(
+                        "VerdictTest\\.java:\\d+ in round Count: the branch for steps\\(p\\) < 0 is never taken, for any n");
     }
 
     @Tag("medium")

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
  */
 public final class Branches {
     /** The wording for a branch whose reachability is unknown. */
-    public static final String OPEN = "it is unknown whether a branch is taken where ";
+    public static final String OPEN = "it is not known whether the code goes where ";
 
     /**
      * The most units for one check, and for the searches for one branch before no larger group is entered. That is about

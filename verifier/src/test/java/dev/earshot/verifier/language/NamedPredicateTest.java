@@ -30,7 +30,7 @@ class NamedPredicateTest {
     @Test
     void a_predicate_within_the_false_part_is_shown_by_its_name() {
         assertThat(falseParts(g -> g.exists(p -> hasQuorum(g, p) && isSettled(p))))
-                .containsExactly("exists p. hasQuorum(p) && isSettled(p)");
+                .containsExactly("exists p. hasQuorum(p) && isSettled(p), where the count is 1");
     }
 
     @Test

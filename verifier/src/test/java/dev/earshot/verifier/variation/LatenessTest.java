@@ -397,7 +397,7 @@ class LatenessTest {
         assertThat(new Lateness(ToyBudget.options(0), Reader.create())
                         .of(huge, Progress.none())
                         .notes())
-                .anyMatch(note -> note.contains("were never executed beside what was read"))
+                .anyMatch(note -> note.contains("were not covered by translation validation"))
                 .anyMatch(note -> note.startsWith("no run was executed beside the proofs"));
     }
 

@@ -39,6 +39,13 @@ VACUOUS  HalfRule.all decide   ToyOneThirdRule.java:87
 NOT INDUCTIVE  HalfRule.a decision has two thirds behind it   n=3, 1 round, executed
   the first state satisfies the invariants; it may be unreachable
   false of p1 (x=1 decided=true decision=1)   ToyOneThirdRule.java:75
+    spec.invariant(
+            &quot;a decision has two thirds behind it&quot;,
+            g -&gt; g.none(p -&gt; p.decided)
+                    || g.existsValue(
+                            p -&gt; p.x,
+                            v -&gt; 3 * g.count(p -&gt; p.x.equals(v)) &gt; 2 * g.n()
+                                    &amp;&amp; g.forAll(p -&gt; !p.decided || p.decision.equals(v))));
   false part, for p=p1: decided(p) =&gt; x(p) = decision(p)   ToyOneThirdRule.java:91
   round   | p0                      | p1                                 | p2
   phase 4 | x=1                     | x=1                                | x=0
