@@ -10,6 +10,7 @@ open module dev.earshot.runtime {
     requires transitive akka.actor.typed;
     requires transitive micrometer.core;
     requires transitive typesafe.config;
+    requires HdrHistogram;
     requires akka.cluster;
     requires akka.cluster.typed;
     requires akka.remote;
@@ -57,6 +58,8 @@ open module dev.earshot.runtime {
     exports dev.earshot.runtime.experiment.report to
             dev.earshot.cli;
     exports dev.earshot.runtime.experiment.run to
+            dev.earshot.cli;
+    exports dev.earshot.runtime.experiment.tune to
             dev.earshot.cli;
     exports dev.earshot.runtime.identity to
             dev.earshot.cli,

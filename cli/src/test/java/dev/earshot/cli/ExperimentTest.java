@@ -129,7 +129,7 @@ class ExperimentTest {
 
         assertThat(less.exit()).isEqualTo(1);
         assertThat(less.out())
-                .contains("slower  all   20 ms -> undecided   ratio -, shift -, delta 1.00, p 0.00")
+                .contains("slower  all   median run 20 ms -> undecided   ratio -, shift -, delta 1.00, p 0.00")
                 .contains("\n          less is decided: 100 % -> 0 %\n")
                 .endsWith("RESULT settings=1 regressions=1 only_first=0 only_second=0 undecided=0\n");
         assertThat(none.exit()).isEqualTo(2);
@@ -149,20 +149,19 @@ class ExperimentTest {
         assertThat(crashes.exit()).isEqualTo(2);
         assertThat(compared.exit()).isEqualTo(1);
         assertThat(compared.out())
-                .contains("  worse   all   20 ms -> 20 ms ", "\n          less is decided: 100 % -> 76 %\n");
+                .contains("  slower  all   median run 20 ms -> 20 ms ", "\n          less is decided: 100 % -> 76 %\n");
     }
 
     @Test
-    void two_runs_have_no_interval_and_many_instances_a_tail_within_their_run() throws IOException {
+    void quantiles_with_too_few_instances_are_marked() throws IOException {
         Ran few = Ran.in(folder, quick("--set", "repetitions=2", "--out", "few"));
         Ran many = Ran.in(folder, quick("--set", "repetitions=6", "--set", "instances=100", "--out", "many"));
 
         assertThat(few.out())
-                .contains("  runs  decided  latency p50 [95 %], ms  p99  rounds ")
-                .contains("  2     100 %    20                           4 ");
-        assertThat(many.out())
-                .contains("  runs  decided  latency p50 [95 %], ms  p99  p99 in a run  rounds ")
-                .contains("  6     100 %    20 [20, 20]                  20            4 ");
+                .contains("  runs  decided  latency mean [95 %], ms  p50  p90  p99  p99.9  max  rounds ")
+                .contains("  2     100 %    20 [20, 20]              20*  20*  20*  20*    20   4 ");
+        assertThat(many.out()).contains("  6     100 %    20 [20, 20]              20   20   20*  20*    20   4 ");
+
         assertThat(few.out() + Files.readString(folder.resolve("few/report.html")))
                 .doesNotContain("inf", "∞");
     }
@@ -296,7 +295,7 @@ class ExperimentTest {
         Ran worse = Ran.in(folder, "experiment", "compare", "a", "b", "--ignore", "delay");
         assertThat(worse.exit()).isEqualTo(1);
         assertThat(worse.out())
-                .contains("slower  all   20 ms -> 32 ms   ratio 1.600, shift 12 ms, delta 1.00, p 0.00")
+                .contains("slower  all   median run 20 ms -> 32 ms   ratio 1.600, shift 12 ms, delta 1.00, p 0.00")
                 .endsWith("RESULT settings=1 regressions=1 only_first=0 only_second=0 undecided=0\n");
         assertThat(Ran.in(folder, "experiment", "compare", "b", "a", "--ignore", "delay")
                         .exit())

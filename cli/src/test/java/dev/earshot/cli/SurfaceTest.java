@@ -155,6 +155,7 @@ class SurfaceTest {
         Files.writeString(folder.resolve("e.yaml"), "experiment: e\nprotocol: OneThirdRule\nrepetitions: 3\n");
         both("experiment e.yaml --out e");
         both("experiment compare e e");
+        both("experiment tune e.yaml --over timeout=10ms..20ms");
         try (Stream<Path> files = Files.list(folder.resolve("e"))) {
             for (Path file : files.filter(one -> one.toString().matches(".*\\.(csv|json)"))
                     .toList()) {

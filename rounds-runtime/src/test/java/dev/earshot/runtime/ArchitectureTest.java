@@ -99,7 +99,7 @@ class ArchitectureTest {
             .resideOutsideOfPackage("dev.earshot.runtime.statistics")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("org.apache.commons..");
+            .resideInAnyPackage("org.apache.commons..", "org.HdrHistogram..");
 
     @ArchTest
     static final ArchRule what_an_experiment_asks_does_not_see_how_it_is_answered = layeredArchitecture()
@@ -112,12 +112,16 @@ class ArchitectureTest {
             .definedBy("dev.earshot.runtime.experiment.run")
             .layer("reports")
             .definedBy("dev.earshot.runtime.experiment.report")
+            .layer("searches")
+            .definedBy("dev.earshot.runtime.experiment.tune")
+            .whereLayer("searches")
+            .mayNotBeAccessedByAnyLayer()
             .whereLayer("files")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("runs")
-            .mayOnlyBeAccessedByLayers("reports")
+            .mayOnlyBeAccessedByLayers("reports", "searches")
             .whereLayer("reports")
-            .mayNotBeAccessedByAnyLayer();
+            .mayOnlyBeAccessedByLayers("searches");
 
     @ArchTest
     static final ArchRule statistics_and_plots_know_nothing_of_protocols = noClasses()
@@ -148,6 +152,7 @@ class ArchitectureTest {
                     "io.micrometer..",
                     "io.prometheus..",
                     "org.yaml.snakeyaml..",
+                    "org.HdrHistogram..",
                     "de.siegmar.fastcsv..",
                     "org.apache.commons.statistics..");
 

@@ -11,7 +11,10 @@ import dev.earshot.runtime.experiment.report.ComparedRuns;
 import dev.earshot.runtime.experiment.report.Comparison;
 import dev.earshot.runtime.experiment.report.Comparison.Compared;
 import dev.earshot.runtime.experiment.report.Criterion;
+import dev.earshot.runtime.experiment.report.LatencyText;
+import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.runtime.statistics.Statistic;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -21,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +35,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "compare",
         description = {
             "Compare two folders of results, setting by setting.",
-            "Exit code 1 if the second is worse somewhere: its decisions slower, in the median or in the tail, by more than"
+            "Exit code 1 if the second is worse somewhere: its mean, median or tail latency or its throughput, by more than"
                     + " the threshold and by more than chance; fewer of them by more than chance; or claims false in more"
                     + " runs. 2 if there are too few runs to tell, or none of a setting of the first, or nothing is decided."
         })
@@ -106,9 +110,15 @@ final class CompareCommand extends Question {
             text.append(
                     criteria.isEmpty()
                             ? "          "
-                            : criteria.contains(Criterion.MEDIAN) ? "  slower  " : "  worse   ");
+                            : criteria.contains(Criterion.MEDIAN)
+                                            || criteria.stream()
+                                                    .anyMatch(
+                                                            it -> it.statistic().isPresent())
+                                    ? "  slower  "
+                                    : "  worse   ");
             text.append(setting.isEmpty() ? "all" : setting).append("   ");
-            text.append(millis(one.first().median()))
+            text.append("median run ")
+                    .append(millis(one.first().median()))
                     .append(" -> ")
                     .append(millis(one.second().median()));
             text.append(String.format(
@@ -118,6 +128,7 @@ final class CompareCommand extends Question {
                     millis(one.difference().shift()),
                     one.difference().delta(),
                     one.difference().p()));
+            text.append(ofAllInstances(one));
             criteria.stream()
                     .filter(criterion -> criterion != Criterion.MEDIAN)
                     .forEach(criterion -> text.append("          ")
@@ -132,8 +143,38 @@ final class CompareCommand extends Question {
         return text.toString();
     }
 
+    private static String ofAllInstances(Compared one) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("", "mean, ms", "p50", "p90", "p99", "p99.9", "max", "decisions/s"));
+        for (ComparedRuns runs : List.of(one.first(), one.second())) {
+            List<String> row = new ArrayList<>(List.of(rows.size() == 1 ? "first" : "second"));
+            Statistic.REPORTED.forEach(statistic -> row.add(runs.pool()
+                    .map(pool -> ExperimentAnswer.LATENCY.estimate(pool, statistic))
+                    .orElse("-")));
+            row.add(runs.pool().map(ExperimentAnswer.LATENCY::max).orElse("-"));
+            row.add(Double.isNaN(runs.throughput()) ? "-" : ExperimentAnswer.number(runs.throughput()));
+            rows.add(row);
+        }
+        return ExperimentAnswer.table(rows).indent(10);
+    }
+
     private List<String> notes(Comparison comparison) {
-        List<String> notes = new ArrayList<>();
+        List<Compared> all = comparison.settings();
+        List<String> notes = new ArrayList<>(LatencyText.legend(
+                all.stream()
+                        .flatMap(one -> Stream.of(one.first(), one.second()))
+                        .flatMap(runs -> runs.pool().stream())
+                        .toList(),
+                Statistic.REPORTED));
+        if (all.stream().anyMatch(one -> one.first().lacksHistograms())) {
+            notes.add("the runs of " + first + " " + LatencyText.NO_HISTOGRAMS);
+        }
+        if (all.stream().anyMatch(one -> one.second().lacksHistograms())) {
+            notes.add("the runs of " + second + " " + LatencyText.NO_HISTOGRAMS);
+        }
+        if (all.stream().anyMatch(Compared::isPaired)) {
+            notes.add("runs that share their random numbers were compared in pairs");
+        }
         if (!comparison.undecided().isEmpty()) {
             Compared one = comparison.undecided().get(0);
             notes.add("of " + Words.count(comparison.undecided().size(), "setting")
@@ -162,6 +203,11 @@ final class CompareCommand extends Question {
             case MEDIAN -> millis(sample.median());
             case TAIL -> "p90 over runs " + millis(sample.tail());
             case TAIL_WITHIN -> "p99 within a run " + millis(sample.tailWithin());
+            case MEAN, P50, P90, P99, P999 ->
+                ExperimentAnswer.LATENCY.estimate(
+                                sample.pool().orElseThrow(),
+                                criterion.statistic().orElseThrow()) + " ms";
+            case THROUGHPUT -> ExperimentAnswer.number(sample.throughput()) + "/s";
             case DECIDED -> ExperimentAnswer.number(100 * sample.decided()) + " %";
             case REFUTED -> sample.refuted() + " of " + Words.count(sample.runs(), "run");
         };
@@ -193,6 +239,7 @@ final class CompareCommand extends Question {
         data.put("shift_ns", finite(one.difference().shift()));
         data.put("cliffs_delta", one.difference().delta());
         data.put("p", one.difference().p());
+        data.put("paired", one.isPaired());
         data.put("regression", !worse.isEmpty());
         data.put("worse", worse.stream().map(Criterion::words).toList());
         return data;
@@ -205,6 +252,9 @@ final class CompareCommand extends Question {
         data.put(which + "_p99_within_ns", finite(sample.tailWithin()));
         data.put(which + "_decided", sample.decided());
         data.put(which + "_refuted", sample.refuted());
+        data.put(
+                which + "_instance_latency_ns", sample.pool().map(Summary::data).orElse(null));
+        data.put(which + "_decisions_per_s", finite(sample.throughput()));
     }
 
     private static Double finite(double value) {

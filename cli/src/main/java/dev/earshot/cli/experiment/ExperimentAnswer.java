@@ -6,11 +6,14 @@ import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.report.RunAccount;
 import dev.earshot.runtime.experiment.Key;
+import dev.earshot.runtime.experiment.report.LatencyText;
 import dev.earshot.runtime.experiment.report.SettingSummary;
 import dev.earshot.runtime.experiment.report.Summary;
+import dev.earshot.runtime.experiment.run.InstanceRows;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.statistics.Interval;
+import dev.earshot.runtime.statistics.Statistic;
 import dev.earshot.specs.account.Outcome;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
@@ -34,6 +37,11 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
 
     /** More lines are not read; they are in the files. */
     private static final int MOST_LINES = 60;
+
+    private static final List<String> LATENCY_COLUMNS =
+            List.of("latency mean [95 %], ms", "p50", "p90", "p99", "p99.9", "max");
+
+    static final LatencyText LATENCY = new LatencyText(ExperimentAnswer::number);
 
     /**
      * The answer.
@@ -86,7 +94,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
     }
 
     /** Stored runs count monitored rounds, not claims. Some instance of a run had at least the mean number of rounds. */
-    private static RunAccount account(List<SettingSummary> settings) {
+    static RunAccount account(List<SettingSummary> settings) {
         Protocol<?> protocol = settings.get(0).setting().protocol();
         int rounds = settings.stream()
                 .flatMap(setting -> setting.runs().stream())
@@ -136,12 +144,9 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         List<List<String>> rows = new ArrayList<>();
         List<String> header = new ArrayList<>();
         varied.forEach(key -> header.add(key.word()));
-        // if runs have enough instances: the effect of a stall on the instances that were due
-        boolean within = summary.settings().stream().anyMatch(setting -> setting.values(Metric.LATENCY_P99).length > 0);
-        header.addAll(List.of("runs", "decided", "latency p50 [95 %], ms", "p99"));
-        if (within) {
-            header.add("p99 in a run");
-        }
+        header.addAll(List.of("runs", "decided"));
+        boolean onlyMedians = summary.lacksHistograms();
+        header.addAll(onlyMedians ? List.of("median of run medians [95 %], ms") : LATENCY_COLUMNS);
         header.addAll(List.of("rounds", "messages", "decisions/s"));
         rows.add(header);
         for (SettingSummary setting : summary.settings()
@@ -150,22 +155,26 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
             varied.forEach(key -> row.add(setting.setting().texts().get(key)));
             row.add("" + setting.runs().size());
             row.add(number(100 * setting.decided().orElseThrow().estimate()) + " %");
-            row.add(setting.quantile(Metric.LATENCY, 0.5)
-                    .map(ExperimentAnswer::millis)
-                    .orElse(""));
-            row.add(setting.tail(Metric.LATENCY, 0.99)
-                    .map(it -> number(it.estimate() / 1e6))
-                    .orElse(""));
-            if (within) {
-                row.add(setting.quantile(Metric.LATENCY_P99, 0.5)
-                        .map(it -> number(it.estimate() / 1e6))
+            if (onlyMedians) {
+                row.add(setting.quantile(Metric.LATENCY, 0.5)
+                        .map(ExperimentAnswer::millis)
                         .orElse(""));
+            } else {
+                for (Statistic statistic : Statistic.REPORTED) {
+                    row.add(setting.latencies()
+                            .map(pool -> statistic.isMean()
+                                    ? LATENCY.interval(pool, statistic)
+                                    : LATENCY.estimate(pool, statistic))
+                            .orElse(""));
+                }
+                row.add(setting.latencies().map(LATENCY::max).orElse(""));
             }
-            for (Metric metric : List.of(Metric.ROUNDS, Metric.MESSAGES, Metric.THROUGHPUT)) {
+            for (Metric metric : List.of(Metric.ROUNDS, Metric.MESSAGES)) {
                 row.add(setting.quantile(metric, 0.5)
                         .map(it -> number(it.estimate()))
                         .orElse(""));
             }
+            row.add(setting.throughput().map(it -> number(it.estimate())).orElse(""));
             rows.add(row);
         }
         String more = summary.settings().size() > MOST_LINES
@@ -174,9 +183,12 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
         return "SAMPLED " + Words.count(summary.runs(), "run") + " of "
                 + Words.count(summary.settings().size(), "setting") + "   "
                 + summary.experiment().name() + "\n"
-                + table(rows) + more + coldNote() + undecidedNote() + origins() + "  report:  "
+                + table(rows) + more
+                + summary.notes().stream().map(note -> "  " + note + "\n").collect(Collectors.joining()) + coldNote()
+                + undecidedNote() + origins() + "  report:  "
                 + folder.resolve("report.html")
-                + "\n";
+                + "\n"
+                + (summary.experiment().instanceRows() ? "  rows:    " + folder.resolve(InstanceRows.FILE) + "\n" : "");
     }
 
     /** A line for each algorithm, with the hash and the origin of its classes. */
@@ -191,7 +203,7 @@ record ExperimentAnswer(Summary summary, double undecided, Path folder, Map<Stri
                 .collect(Collectors.joining());
     }
 
-    private static String table(List<List<String>> rows) {
+    static String table(List<List<String>> rows) {
         int columns = rows.get(0).size();
         StringBuilder text = new StringBuilder();
         for (List<String> row : rows) {

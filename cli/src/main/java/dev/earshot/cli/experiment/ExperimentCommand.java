@@ -1,6 +1,5 @@
 package dev.earshot.cli.experiment;
 
-import dev.earshot.cli.console.Assumed;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
@@ -8,11 +7,8 @@ import dev.earshot.cli.console.ProgressBar;
 import dev.earshot.cli.console.Recordings;
 import dev.earshot.cli.console.Refutation;
 import dev.earshot.cli.console.Words;
-import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.OptionValues;
-import dev.earshot.cli.options.ParameterOption;
-import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.options.Version;
@@ -29,13 +25,12 @@ import dev.earshot.cli.shard.Shards;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
-import dev.earshot.runtime.experiment.Models;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.SettingLine;
-import dev.earshot.runtime.experiment.file.ExperimentFile;
 import dev.earshot.runtime.experiment.report.ExperimentReport;
 import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.experiment.run.ExperimentRunner;
+import dev.earshot.runtime.experiment.run.InstanceRows;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Origin;
 import dev.earshot.runtime.experiment.run.Run;
@@ -45,14 +40,13 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -60,14 +54,14 @@ import picocli.CommandLine.Parameters;
 /** Runs an experiment. */
 @picocli.CommandLine.Command(
         name = "experiment",
-        subcommands = {CompareCommand.class, MergeCommand.class},
+        subcommands = {CompareCommand.class, TuneCommand.class, MergeCommand.class},
         description = {
             "Run every combination of the settings in FILE, and report latencies and costs.",
             "A sweep that was interrupted goes on where it was when it is started again with the same --out."
         })
 public final class ExperimentCommand extends Question implements Shardable {
-    /** No value of a list begins as the second half of 0,05 does. */
-    private static final Pattern FRACTION = Pattern.compile("[0-9],0[0-9]");
+    /** The default rule of studies that were stored before 0.5.0. */
+    private static final String OLD_CATCH_UP = "first";
 
     @Parameters(
             paramLabel = "FILE",
@@ -124,22 +118,43 @@ public final class ExperimentCommand extends Question implements Shardable {
     protected Answer answer(Console console) throws Exception {
         Optional<Shard> shard = sharding.shard(spec);
         Optional<Shards> shards = sharding.merged();
-        List<SettingLine> entries = shards.map(ExperimentShards::entries).orElseGet(() -> entries(console));
-        Experiment experiment = read(console, entries);
+        List<SettingLine> entries =
+                shards.map(ExperimentShards::entries).orElseGet(() -> ExperimentInput.entries(console, file, settings));
+        boolean namesRule = entries.stream().anyMatch(entry -> entry.key().equals(Key.CATCH_UP.word()));
+        Experiment experiment = ExperimentInput.read(
+                console, classPath, shards.isPresent() ? withCatchUp(OLD_CATCH_UP, entries) : entries);
         SettingOptions.noteFilesRead(console, experiment);
-        experiment
-                .settings()
-                .forEach(setting -> Assumed.requireLiars(
-                        setting.protocol(), experiment.axes().get(Key.ADVERSARY)));
+
         Path relative = folder != null
                 ? folder
                 : Path.of("target", "earshot", experiment.name().replaceAll("[^\\w-]+", "-"));
         if (shard.isPresent()) {
+            // shards name their rule, so that they keep it whatever the default becomes
+            List<SettingLine> named = withCatchUp(Key.CATCH_UP.byDefault(), entries);
             return shard(
-                    console, ExperimentShards.making(experiment, shard.get().count()), entries, shard.get(), relative);
+                    console, ExperimentShards.making(experiment, shard.get().count()), named, shard.get(), relative);
         } else if (shards.isPresent()) {
             return merged(console, experiment, entries, shards.get(), relative);
         }
+        if (!namesRule
+                && !Key.CATCH_UP.byDefault().equals(OLD_CATCH_UP)
+                && Origin.has(console.resolve(relative), Key.CATCH_UP, OLD_CATCH_UP)) {
+            console.err()
+                    .println("note: the study in " + relative + " keeps catch-up: " + OLD_CATCH_UP
+                            + ", with which it was made; another --out gets the default, " + Key.CATCH_UP.byDefault());
+            return whole(
+                    console, ExperimentInput.read(console, classPath, withCatchUp(OLD_CATCH_UP, entries)), relative);
+        }
+        return whole(console, experiment, relative);
+    }
+
+    /** With this rule, unless the entries name one. */
+    private static List<SettingLine> withCatchUp(String rule, List<SettingLine> entries) {
+        return Stream.concat(Stream.of(SettingLine.of("", Key.CATCH_UP.word(), List.of(rule))), entries.stream())
+                .toList();
+    }
+
+    private Answer whole(Console console, Experiment experiment, Path relative) throws InterruptedException {
         return reported(
                 console,
                 experiment,
@@ -195,13 +210,29 @@ public final class ExperimentCommand extends Question implements Shardable {
             noteDown(console, runs);
             Summary summary = Summary.of(experiment, runs);
             ExperimentReport.write(summary, out, environment);
-            Answer answer =
-                    new ExperimentAnswer(summary, undecided, relative, environment).answer(kept(console, summary));
+            Answer answer = new ExperimentAnswer(summary, undecided, relative, environment)
+                    .answer(kept(classPath, console, summary));
             ExperimentReport.replace(out.resolve("summary.json"), AnswerFormat.JSON.write("experiment", answer));
+            if (experiment.instanceRows()) {
+                writeRows(console, experiment, runs, out);
+            }
             return answer;
         } catch (UncheckedIOException e) {
             throw new InputException(
                     e.getMessage() + ": " + Recordings.why(e.getCause()) + "; name another folder with --out", e);
+        }
+    }
+
+    private static void writeRows(Console console, Experiment experiment, List<Run> runs, Path out) {
+        int missing;
+        try (ProgressBar bar = new ProgressBar(console, "runs", 1)) {
+            missing = InstanceRows.write(
+                    experiment, runs, out, (done, all, earlier) -> bar.at(done, all, "runs in " + InstanceRows.FILE));
+        }
+        if (missing > 0) {
+            console.err()
+                    .println("note: " + InstanceRows.FILE + " lacks " + Words.count(missing, "real-time run")
+                            + " from before rows were asked for");
         }
     }
 
@@ -214,67 +245,6 @@ public final class ExperimentCommand extends Question implements Shardable {
                 .println("note: in " + Words.count(count, "run") + " of setting " + down.setting() + ", "
                         + down.process()
                         + " was killed and was not back when the run ended, so nobody waited for its results"));
-    }
-
-    private List<SettingLine> entries(Console console) {
-        List<SettingLine> entries = new ArrayList<>();
-        if (file != null) {
-            entries.addAll(ExperimentFile.read(console.resolve(file), file.toString()));
-        } else if (settings.isEmpty()) {
-            throw new InputException("no experiment is given; name a file, or say --set protocol=LastVoting and what"
-                    + " else is to be set; see earshot experiment --help");
-        }
-        settings.forEach(setting -> entries.add(entry(setting)));
-        return entries;
-    }
-
-    private Experiment read(Console console, List<SettingLine> entries) {
-        ClassPath classes = classPath.get(console);
-        return Experiment.of(
-                entries, (text, n) -> protocol(text, n, classes), new Models(classes.loader(), console.directory()));
-    }
-
-    /** Values are separated by commas outside of parentheses. */
-    private static SettingLine entry(String setting) {
-        int equals = setting.indexOf('=');
-        if (equals <= 0) {
-            throw new InputException("--set " + setting + " is not KEY=VALUES, as in --set n=3,5");
-        }
-        List<SettingLine.Value> values = new ArrayList<>();
-        int depth = 0;
-        int begin = equals + 1;
-        for (int i = begin; i <= setting.length(); i++) {
-            char c = i == setting.length() ? ',' : setting.charAt(i);
-            depth += c == '(' ? 1 : c == ')' ? -1 : 0;
-            boolean decimal = c == ','
-                    && i < setting.length()
-                    && FRACTION.matcher(setting).region(i - 1, setting.length()).lookingAt();
-            if (c == ',' && !decimal && (depth <= 0 || i == setting.length())) {
-                values.add(new SettingLine.Value(
-                        "--set", setting.substring(begin, i).strip()));
-                begin = i + 1;
-            }
-        }
-        return new SettingLine("--set", setting.substring(0, equals).strip(), values);
-    }
-
-    /** An algorithm with parameters in parentheses. */
-    private static Protocol<?> protocol(String text, int n, ClassPath classes) {
-        int open = text.indexOf('(');
-        String name = open < 0 ? text : text.substring(0, open).strip();
-        List<String> parameters = new ArrayList<>();
-        if (open >= 0 && text.endsWith(")")) {
-            for (String parameter : text.substring(open + 1, text.length() - 1).split(",")) {
-                parameters.add(parameter.strip());
-            }
-        }
-        try {
-            Class<?> type = Protocols.find(name, classes);
-            return Protocols.make(type, new ParameterOption(parameters).values(type, n), n);
-
-        } catch (InputException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
     }
 
     private List<Run> swept(Console console, Path out, Runs<ExperimentRunner.Progress> sweep)
@@ -319,16 +289,17 @@ public final class ExperimentCommand extends Question implements Shardable {
     }
 
     /** Keeps the first run in which a claim was false, if one was; the text that shows it. */
-    private Optional<String> kept(Console console, Summary summary) {
+    static Optional<String> kept(ClassPathOption classPath, Console console, Summary summary) {
         return summary.broken().flatMap(run -> {
             Setting setting = summary.experiment().settings().get(run.setting());
             boolean real = setting.parameters().real();
             return ExperimentRunner.broken(setting, run)
-                    .map(broken -> kept(console, setting.protocol(), broken.trace(), real));
+                    .map(broken -> kept(classPath, console, setting.protocol(), broken.trace(), real));
         });
     }
 
-    private String kept(Console console, Protocol<?> algorithm, Trace trace, boolean real) {
+    private static String kept(
+            ClassPathOption classPath, Console console, Protocol<?> algorithm, Trace trace, boolean real) {
         Refutation<?> refutation = new Refutation<>(algorithm, trace, false);
         Path kept = Path.of("target", "earshot").resolve(refutation.fileName("experiment"));
         Recordings.write(console, kept, algorithm, trace);

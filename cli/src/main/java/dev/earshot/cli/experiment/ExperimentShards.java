@@ -10,9 +10,7 @@ import dev.earshot.runtime.experiment.SettingLine;
 import dev.earshot.runtime.experiment.report.Summary;
 import dev.earshot.runtime.experiment.run.ExperimentRunner;
 import dev.earshot.runtime.experiment.run.Measurements;
-import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Origin;
-import dev.earshot.runtime.experiment.run.Rows;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.experiment.run.ShardedExperiment;
 import dev.earshot.runtime.latency.DelayFile;
@@ -40,6 +38,9 @@ import picocli.CommandLine.Model.CommandSpec;
 @NullMarked
 final class ExperimentShards {
     private static final String RUN = "run";
+    private static final String ROWS = "rows";
+    private static final String METRICS = "metrics";
+    private static final int ROWS_PER_RECORD = 10_000;
     private static final String KEY = "key ";
     private static final String MACHINE = "machine ";
 
@@ -56,7 +57,13 @@ final class ExperimentShards {
     /** The settings for which this attempt has written a trace; only the first is ever shown. */
     private final Set<Integer> traced = new HashSet<>();
 
-    private ExperimentShards(Experiment experiment, int shards, Map<String, String> machine) {
+    /** The measurements in a record. */
+    private final List<String> columns;
+    /** The rows that were read for the next run. */
+    private final List<String> rows = new ArrayList<>();
+
+    private ExperimentShards(Experiment experiment, int shards, Map<String, String> machine, List<String> columns) {
+        this.columns = columns;
         this.experiment = experiment;
         this.sharded = new ShardedExperiment(experiment, shards);
         this.machine = machine;
@@ -64,14 +71,16 @@ final class ExperimentShards {
 
     /** For making one of this many shards on this machine. */
     static ExperimentShards making(Experiment experiment, int shards) {
-        return new ExperimentShards(experiment, shards, Origin.machine());
+        return new ExperimentShards(experiment, shards, Origin.machine(), Measurements.COLUMNS);
     }
 
     /** For merging these. */
     static ExperimentShards merging(Experiment experiment, Shards shards) {
         Map<String, String> machine = new LinkedHashMap<>(Origin.machine());
         shards.study().under(MACHINE).forEach((name, values) -> machine.put(name, String.join(" ", values)));
-        return new ExperimentShards(experiment, shards.count(), machine);
+        List<String> stored = shards.study().facts().getOrDefault(METRICS, List.of());
+        return new ExperimentShards(
+                experiment, shards.count(), machine, Measurements.canRead(stored) ? stored : Measurements.COLUMNS);
     }
 
     /** The keys that the shards were given, so that the merge needs no experiment file. */
@@ -94,8 +103,7 @@ final class ExperimentShards {
 
     /** The study of the experiment, which was read from these entries. */
     Study study(CommandSpec command, List<SettingLine> entries) {
-        Study study = Study.of(command, ShardedExperiment.code())
-                .with("metrics", Stream.of(Metric.values()).map(Metric::column).toList());
+        Study study = Study.of(command, ShardedExperiment.code()).with(METRICS, columns);
         for (SettingLine entry : entries) {
             study = study.with(
                     KEY + entry.key(),
@@ -116,8 +124,8 @@ final class ExperimentShards {
     List<Run> run(Attempt attempt, int threads, ExperimentRunner.Progress progress) throws InterruptedException {
         int shard = attempt.shard().index();
         List<Run> earlier = new ArrayList<>();
-        attempt.resume(record -> earlier.add(run(record, shard)));
-        List<Run> runs = sharded.run(shard, earlier, run -> attempt.add(record(run)), threads, progress);
+        attempt.resume(record -> read(record, shard, earlier));
+        List<Run> runs = sharded.run(shard, earlier, run -> write(run, attempt), threads, progress);
         attempt.finish();
         return runs;
     }
@@ -140,7 +148,7 @@ final class ExperimentShards {
         List<Run> stored = new ArrayList<>();
         for (int index = 0; index < shards.count(); index++) {
             int shard = index;
-            shards.records(shard, record -> stored.add(run(record, shard)));
+            shards.records(shard, record -> read(record, shard, stored));
         }
         List<Run> runs = sharded.merge(stored);
         sharded.firstChanged(checked(runs, provenance), threads, progress).ifPresent(run -> {
@@ -170,6 +178,33 @@ final class ExperimentShards {
         };
     }
 
+    private void write(Run run, Attempt attempt) {
+        List<String> all = run.measured().rows();
+        for (int from = 0; from < all.size(); from += ROWS_PER_RECORD) {
+            attempt.add(new Fields.Builder()
+                    .text(ROWS)
+                    .number(from)
+                    .texts(all.subList(from, Math.min(all.size(), from + ROWS_PER_RECORD)))
+                    .build());
+        }
+        attempt.add(record(run));
+    }
+
+    private void read(Fields record, int shard, List<Run> runs) {
+        if (record.kind().equals(ROWS)) {
+            if (record.count() == 0) {
+                // an attempt may have died between some rows and their run
+                rows.clear();
+            }
+            rows.addAll(record.texts());
+        } else {
+            Run run = run(record, shard);
+            run.measured().rows(rows);
+            rows.clear();
+            runs.add(run);
+        }
+    }
+
     private List<String> record(Run run) {
         // a run in real time cannot be repeated, so its trace is kept
         Optional<String> trace = run.broken()
@@ -182,8 +217,7 @@ final class ExperimentShards {
                 .number(run.setting())
                 .number(run.repetition())
                 .number(run.seed());
-        Stream.of(Metric.values())
-                .forEach(metric -> record.text(Rows.number(run.measured().get(metric))));
+        run.measured().texts().forEach(record::text);
         record.number(run.down().size());
         run.down().forEach(process -> record.number(process.index()));
         return record.optional(trace).build();
@@ -198,8 +232,7 @@ final class ExperimentShards {
             throw record.unexpected();
         }
         long seed = record.number();
-        Measurements measured = new Measurements();
-        Stream.of(Metric.values()).forEach(metric -> measured.set(metric, value(record)));
+        Measurements measured = measurements(record);
         List<Pid> down = new ArrayList<>();
         for (int left = record.count(); left > 0; left--) {
             down.add(Pid.of(record.count()));
@@ -209,12 +242,10 @@ final class ExperimentShards {
         return new Run(setting, repetition, seed, measured, broken, down);
     }
 
-    private static double value(Fields record) {
-        String text = record.text();
+    private Measurements measurements(Fields record) {
         try {
-            return text.isEmpty()
-                    ? Double.NaN
-                    : text.equals("inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(text);
+            return Measurements.parse(
+                    columns, columns.stream().map(column -> record.text()).toList());
         } catch (NumberFormatException e) {
             throw record.unexpected();
         }

@@ -118,7 +118,7 @@ record ShardFile(
         }
 
         private void format(String line) {
-            if (line.equals(ShardLines.FIRST_LINE)) {
+            if (line.equals(ShardLines.FIRST_LINE) || line.equals(ShardLines.OLD_FIRST_LINE)) {
                 return;
             } else if (line.matches(ShardLines.FORMAT + "[0-9]{1,9}")) {
                 throw new InputException("'" + name + "' has the format " + line + ", and this Earshot reads "

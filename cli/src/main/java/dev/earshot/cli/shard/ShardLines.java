@@ -16,7 +16,9 @@ import java.util.zip.CRC32;
  */
 final class ShardLines {
     static final String FORMAT = "earshot-shard/";
-    static final String FIRST_LINE = FORMAT + 1;
+    static final String FIRST_LINE = FORMAT + 2;
+    /** Its experiments have no histograms and no rows. */
+    static final String OLD_FIRST_LINE = FORMAT + 1;
 
     static final String SHARD = "shard";
     static final String STUDY = "study";

@@ -101,8 +101,9 @@ class FrozenResultsTest {
         assertThat(continued.out()).contains("RESULT runs=16 ");
         assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(folder.resolve("new/runs.csv"));
         assertThat(old.resolve("experiment.txt")).hasSameBinaryContentAs(folder.resolve("new/experiment.txt"));
-        assertThat(Files.readAllLines(old.resolve("runs.csv")))
-                .containsAll(Files.readAllLines(release.file("experiment/runs.csv")));
+        assertThat(Files.readAllLines(release.file("experiment/runs.csv")))
+                .allSatisfy(
+                        line -> assertThat(old.resolve("runs.csv")).content().contains(line + ","));
     }
 
     @Test

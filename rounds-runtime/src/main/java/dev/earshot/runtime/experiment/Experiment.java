@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param x the key along which plots are drawn
  * @param settings all combinations, with the last key varying fastest
  * @param origins hashes of the code and user files that the runs depend on, by the name that refers to them
+ * @param instanceRows whether a row is written for each instance
  */
 public record Experiment(
         String name,
@@ -30,7 +31,8 @@ public record Experiment(
         Optional<StoppingRule> until,
         Key x,
         List<Setting> settings,
-        Map<String, String> origins) {
+        Map<String, String> origins,
+        boolean instanceRows) {
     /** Copies the collections. */
     public Experiment {
         axes = Collections.unmodifiableMap(new LinkedHashMap<>(axes));
@@ -63,7 +65,7 @@ public record Experiment(
     }
 
     /** Every combination of the values. */
-    static List<Map<Key, String>> grid(Map<Key, List<String>> axes) {
+    public static List<Map<Key, String>> grid(Map<Key, List<String>> axes) {
         List<Map<Key, String>> grid = new ArrayList<>();
         grid.add(new EnumMap<>(Key.class));
         for (Map.Entry<Key, List<String>> axis : axes.entrySet()) {

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /** Builds an experiment from entries, collecting all errors before it reports them. */
 final class ExperimentReader {
     /** What an experiment has besides the keys of its grid. */
-    private static final List<String> OTHERS = List.of("experiment", "question", "repetitions", "seed", "until", "x");
+    private static final List<String> OTHERS =
+            List.of("experiment", "question", "repetitions", "seed", "until", "x", "rows");
 
     /** More settings than anybody means. */
     private static final long MOST_SETTINGS = 100_000;
@@ -80,6 +81,7 @@ final class ExperimentReader {
                 "",
                 text -> text.isEmpty() ? Optional.empty() : Optional.of(StoppingRule.of(text)),
                 StoppingRule.ALLOWED);
+        Boolean rows = single("rows", "runs", ExperimentReader::instanceRows, "runs or instances");
         Map<Key, List<String>> axes = axes();
         Key x = single("x", x(axes).word(), text -> varied(text, axes), "a key with several values");
         List<Setting> settings =
@@ -87,7 +89,8 @@ final class ExperimentReader {
         if (!problems.isEmpty()) {
             throw new BadExperimentException(inOrder());
         }
-        return new Experiment(name, question, axes, repetitions, seed, until, x, settings, origins(axes, settings));
+        return new Experiment(
+                name, question, axes, repetitions, seed, until, x, settings, origins(axes, settings), rows);
     }
 
     /** Hashes of the code and files; if one changes, the same settings give different runs. */
@@ -99,6 +102,13 @@ final class ExperimentReader {
             axes.get(key).forEach(text -> models.identity(text).ifPresent(hash -> origins.put(text, hash)));
         }
         return origins;
+    }
+
+    private static boolean instanceRows(String text) {
+        if (!List.of("runs", "instances").contains(text)) {
+            throw new IllegalArgumentException("there is no such value");
+        }
+        return text.equals("instances");
     }
 
     private interface Read<T> {

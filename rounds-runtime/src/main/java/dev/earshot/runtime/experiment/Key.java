@@ -127,7 +127,19 @@ public enum Key {
             "suspect-after",
             "When rounds stop waiting for a process that is down or, in a simulation, paused or cut off",
             "never",
-            "never, or a time such as 300ms");
+            "never, or a time such as 300ms"),
+    /** What the statistics of all instances leave out. */
+    WARM_UP(
+            "warm-up",
+            "The start of each run that latencies and throughput leave out",
+            "none",
+            "none, a number of instances, or a time such as 500ms"),
+    /** Whether settings have the same random numbers. */
+    RANDOM_NUMBERS(
+            "random-numbers",
+            "Whether settings have the same random numbers, to be compared in pairs",
+            "independent",
+            "independent or shared");
 
     /** Keys whose values may name a class or a file. */
     static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL);
@@ -179,7 +191,7 @@ public enum Key {
 
     /** Whether results may lack the key. Its column comes after the measurements. */
     public boolean isOptional() {
-        return this == JOURNAL || this == SUSPECT_AFTER;
+        return compareTo(JOURNAL) >= 0;
     }
 
     /**
@@ -192,6 +204,9 @@ public enum Key {
 
     /** Whether the seeds of a run depend on this value. */
     boolean isInSeed(String value) {
+        if (this == WARM_UP || this == RANDOM_NUMBERS) {
+            return false;
+        }
         return !LATER_ADDED.contains(this) || !value.equals(byDefault);
     }
 

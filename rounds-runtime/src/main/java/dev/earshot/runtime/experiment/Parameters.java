@@ -44,7 +44,8 @@ public record Parameters(
         boolean synchronous,
         boolean real,
         Optional<Delay> sync,
-        Optional<Duration> suspectAfter) {
+        Optional<Duration> suspectAfter,
+        Design design) {
     private static final Duration BRIEF = Duration.ofSeconds(1);
     private static final int FEW = 50;
 
@@ -85,7 +86,8 @@ public record Parameters(
                 synchronous,
                 real,
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                Design.PLAIN);
     }
 
     /**
@@ -120,7 +122,8 @@ public record Parameters(
                 synchronous,
                 real,
                 sync,
-                suspectAfter);
+                suspectAfter,
+                design);
     }
 
     /** The random choices for one run, drawn before it begins. */
@@ -145,7 +148,10 @@ public record Parameters(
     /** A simulation with the drawn faults, in which no instance has started. */
     public <P extends RoundProcess<?, ?>> Simulation<P> simulation(
             Protocol<P> algorithm, Drawn drawn, RandomGenerator random) {
-        Faults faults = Faults.seeded(random.nextLong()).network(network).clocks(drawn.clocks());
+        Faults faults = Faults.seeded(random.nextLong())
+                .aligned(design.paired())
+                .network(network)
+                .clocks(drawn.clocks());
         sync.ifPresent(faults::journals);
         Simulation<P> simulation = new Simulation<>(algorithm, n, policy(), faults, random.nextLong());
         suspectAfter.ifPresent(simulation::suspectAfter);
@@ -219,6 +225,9 @@ public record Parameters(
             Optional<Duration> suspectAfter = read(
                     Key.SUSPECT_AFTER,
                     text -> text.equals("never") ? Optional.empty() : Optional.of(NamedValues.plain(text)));
+            boolean paired =
+                    Design.SHARED.equals(read(Key.RANDOM_NUMBERS, text -> oneOf(text, "independent", Design.SHARED)));
+            Design design = read(Key.WARM_UP, text -> Design.of(text, paired, instances, limit));
             if (engine != null && !engine.equals("simulated")) {
                 requireUnused(engine);
             }
@@ -241,7 +250,8 @@ public record Parameters(
                     synchrony.equals("acknowledged"),
                     !engine.equals("simulated"),
                     sync,
-                    suspectAfter);
+                    suspectAfter,
+                    design);
         }
 
         private void requireUnused(String engine) {

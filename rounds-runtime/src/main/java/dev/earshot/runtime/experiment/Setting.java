@@ -78,7 +78,7 @@ public final class Setting {
     public long seed(long base, int repetition) {
         long hash = 0xcbf29ce484222325L;
         for (Map.Entry<Key, String> entry : texts.entrySet()) {
-            if (!entry.getKey().isInSeed(entry.getValue())) {
+            if (parameters.design().paired() || !entry.getKey().isInSeed(entry.getValue())) {
                 continue;
             }
             String text = entry.getKey().word() + "=" + entry.getValue() + "\n";

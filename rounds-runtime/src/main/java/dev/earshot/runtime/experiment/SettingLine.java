@@ -17,4 +17,10 @@ public record SettingLine(String where, String key, List<Value> values) {
     public SettingLine {
         values = List.copyOf(values);
     }
+
+    /** A line whose values are all in one place. */
+    public static SettingLine of(String where, String key, List<String> texts) {
+        return new SettingLine(
+                where, key, texts.stream().map(text -> new Value(where, text)).toList());
+    }
 }

@@ -57,6 +57,7 @@ public final class Faults {
     private volatile Conditions conditions = Conditions.NONE;
     private Clocks clocks;
     private Journals journals;
+    private boolean aligned;
 
     private Faults(long seed) {
         this.seed = seed;
@@ -160,6 +161,15 @@ public final class Faults {
         return this;
     }
 
+    /**
+     * Whether, in groups that start later, the random numbers of a message depend only on the seed and on its link, instance
+     * and round. Runs with the same seed and different policies can then be compared in pairs. Off by default.
+     */
+    public synchronized Faults aligned(boolean byMessage) {
+        aligned = byMessage;
+        return this;
+    }
+
     /** The journals of simulated processes; empty if they have none. */
     public synchronized Optional<Journals> journals() {
         return Optional.ofNullable(journals);
@@ -186,7 +196,10 @@ public final class Faults {
         private final double rate;
         private final long computing;
         private final long skew;
-        private final SplittableRandom random;
+        /** Null unless the faults are aligned. */
+        private final Alignment alignment;
+
+        private SplittableRandom random;
         /** By receiver: whether the link is bad, until when it is taken up, and when the last message arrives. */
         private final boolean[] bad;
 
@@ -201,6 +214,7 @@ public final class Faults {
             this.computing = clocks.computing(from);
             this.skew = clocks.skew(from);
             this.random = new SplittableRandom(faults.seed * 31 + from);
+            this.alignment = faults.aligned ? new Alignment(faults.seed, from) : null;
             this.bad = new boolean[n];
             this.takenUp = new long[n];
             this.last = new long[n];
@@ -213,6 +227,17 @@ public final class Faults {
             return faults.conditions == Conditions.NONE;
         }
 
+        /** Names the next message, for {@linkplain Faults#aligned aligned} faults. */
+        public void align(int to, int kind, long instance, int round) {
+            if (alignment != null) {
+                random = alignment.message(to, kind, instance, round);
+            }
+        }
+
+        private SplittableRandom forDelay() {
+            return alignment == null ? random : alignment.delay();
+        }
+
         /**
          * How many nanoseconds the next message takes, or {@link #LOST}.
          *
@@ -220,10 +245,13 @@ public final class Faults {
          * @param now when it is sent
          */
         public long fate(int to, int phase, long now) {
+            if (alignment != null) {
+                random = alignment.copy();
+            }
             Conditions c = faults.conditions;
             Network network = c.network;
             if (c.onlyDelays) {
-                return network.links().between(from, to).nanos(random);
+                return network.links().between(from, to).nanos(forDelay());
             }
             if (c.divides(from, to)) {
                 return LOST;
@@ -246,7 +274,7 @@ public final class Faults {
             if (isLost(network.loss(from, to), to)) {
                 return LOST;
             }
-            nanos += network.links().between(from, to).nanos(random);
+            nanos += network.links().between(from, to).nanos(forDelay());
             if (network.fifo()) {
                 last[to] = Math.max(last[to], now + nanos);
                 return last[to] - now;

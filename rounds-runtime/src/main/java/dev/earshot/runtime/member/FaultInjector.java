@@ -191,6 +191,7 @@ final class FaultInjector<P extends RoundProcess<?, ?>> implements Environment<P
             return;
         }
         int phase = kind < Batch.DONE ? round / roundsPerPhase : -1;
+        faults.align(to, kind, number, round);
         int copies = faults.repeats() ? 2 : 1;
         for (int copy = 0; copy < copies; copy++) {
             long fate = faults.fate(to, phase, now);

@@ -164,8 +164,11 @@ public final class Plot {
     }
 
     private Axis yAxis() {
+        // a bar that reaches 0 is cut off, and does not make the axis linear
+        boolean positive = logY && points().allMatch(p -> p.y > 0);
         double[] values = points().flatMapToDouble(p -> DoubleStream.of(p.y, p.low, p.high))
                 .filter(Double::isFinite)
+                .filter(value -> value > 0 || !positive)
                 .toArray();
         double least = DoubleStream.of(values).min().orElse(0);
         double most = DoubleStream.of(values).max().orElse(1);

@@ -16,6 +16,11 @@ public record Interval(double low, double estimate, double high) {
         }
     }
 
+    /** An estimate of which no bounds are known. */
+    public static Interval unbounded(double estimate) {
+        return new Interval(Double.NEGATIVE_INFINITY, estimate, Double.POSITIVE_INFINITY);
+    }
+
     /** Whether the sample was large enough for any bound: else the estimate is all that is known. */
     public boolean isBounded() {
         return low != Double.NEGATIVE_INFINITY || high != Double.POSITIVE_INFINITY;

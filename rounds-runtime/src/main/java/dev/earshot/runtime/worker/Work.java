@@ -5,7 +5,6 @@ import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.run.ExperimentRunner;
 import dev.earshot.runtime.experiment.run.Measurements;
-import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.SingleInstance;
 import dev.earshot.specs.sampling.Sample;
 import java.util.ArrayList;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Runs of a setting that a worker can make. Their results depend only on this description and the setting. */
 sealed interface Work {
@@ -23,11 +21,9 @@ sealed interface Work {
 
     /** One run of an experiment. */
     record Measuring(long seed) implements Work {
-        record Result(List<Double> values) {
+        record Result(List<String> values) {
             Measurements measurements() {
-                Measurements measured = new Measurements();
-                Stream.of(Metric.values()).forEach(metric -> measured.set(metric, values.get(metric.ordinal())));
-                return measured;
+                return Measurements.parse(Measurements.COLUMNS, values);
             }
         }
 
@@ -35,9 +31,8 @@ sealed interface Work {
 
         @Override
         public byte[] run(Setting setting) {
-            return RESULTS.bytes(new Result(Stream.of(Metric.values())
-                    .map(ExperimentRunner.simulated(setting, seed)::get)
-                    .toList()));
+            return RESULTS.bytes(
+                    new Result(ExperimentRunner.simulated(setting, seed).texts()));
         }
     }
 

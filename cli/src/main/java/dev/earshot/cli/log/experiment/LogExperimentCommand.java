@@ -156,7 +156,7 @@ public final class LogExperimentCommand implements Command {
             for (Map.Entry<String, SlotProtocol> each : protocols.entrySet()) {
                 for (int i = 0; i < runs; i++) {
                     Run run = new Run(conditions, each.getValue(), seed + i);
-                    results.add(each.getKey(), seed + i, run.measure());
+                    results.add(each.getKey(), seed + i, run.measure(), run.histogram.latencies());
                     if (run.agreement.brokenIn.isPresent()) {
                         return Optional.of("with " + each.getKey() + " and seed " + (seed + i)
                                 + ", members apply different batches in slot " + run.agreement.brokenIn.getAsLong());

@@ -7,6 +7,7 @@ import dev.earshot.log.session.Request;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.statistics.Quantiles;
+import dev.earshot.runtime.statistics.Tally;
 import dev.earshot.specs.Pid;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -32,6 +33,8 @@ final class Run {
     final List<Member> members = new ArrayList<>();
     long messages;
     long syncs;
+    /** The latencies of all commands, to be merged with those of other runs. */
+    final Tally histogram = new Tally();
 
     private final SplittableRandom arrivals;
     private final Set<Command> waiting = new LinkedHashSet<>();
@@ -80,6 +83,7 @@ final class Run {
         // leaving out the commands that still wait would hide the slowest
         time.run(patience, () -> waiting.isEmpty() || agreement.brokenIn.isPresent());
         waiting.forEach(command -> latencies.add(Double.POSITIVE_INFINITY));
+        waiting.forEach(command -> histogram.addUndecided(1, time.now() - command.arrived));
         Quantiles quantiles = Quantiles.of(latencies.build().toArray());
         measured.put(Metric.MEDIAN, quantiles.at(0.5));
         measured.put(Metric.P99, quantiles.at(0.99));
@@ -160,6 +164,7 @@ final class Run {
             waiting.remove(this);
             instantAnswers = time.now() == arrived ? instantAnswers + 1 : 0;
             latencies.add((time.now() - arrived) / MILLI);
+            histogram.add((double) (time.now() - arrived));
             if (conditions.load().rate() == 0) {
                 time.after(0, Run.this::arrive);
             }

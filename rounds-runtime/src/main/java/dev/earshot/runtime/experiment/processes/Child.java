@@ -88,7 +88,7 @@ final class Child<P extends RoundProcess<?, ?>> implements Probe<P>, Operated {
 
     private void run(Parameters parameters, GroupConfig config) throws IOException {
         Parameters.Drawn drawn = parameters.draw(seed);
-        faults.clocks(drawn.clocks());
+        faults.clocks(drawn.clocks()).aligned(parameters.design().paired());
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
         // a process that comes back finds the network as it is by then
         while (lines.ready()) {

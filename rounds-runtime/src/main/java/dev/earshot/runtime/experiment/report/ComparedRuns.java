@@ -1,9 +1,15 @@
 package dev.earshot.runtime.experiment.report;
 
+import dev.earshot.runtime.experiment.run.AllInstances;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Run;
+import dev.earshot.runtime.statistics.Pool;
 import dev.earshot.runtime.statistics.Quantiles;
+import dev.earshot.runtime.statistics.Ratio;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.DoubleStream;
 
 /** The runs of one setting in one folder, to be compared with those in another one. */
@@ -17,6 +23,14 @@ public final class ComparedRuns {
     final double[] withinRuns;
     final double[] decided;
     final int refuted;
+    final Ratio throughput;
+    /** Whether the figures of single runs mislead, because they include a warm-up or are not independent. */
+    final boolean onlyPooled;
+    /** The seeds of the runs that share their random numbers. */
+    final Set<Long> shared;
+
+    private final Optional<Pool> pool;
+    private final boolean lacksHistograms;
 
     /** Keeps of each run only what is compared. */
     static final class Builder {
@@ -24,6 +38,9 @@ public final class ComparedRuns {
         private final DoubleStream.Builder withinRuns = DoubleStream.builder();
         private final DoubleStream.Builder decided = DoubleStream.builder();
         private int refuted;
+        boolean onlyPooled;
+        final AllInstances instances = new AllInstances();
+        final Set<Long> shared = new HashSet<>();
 
         /** @param part the part of its instances that the run decided */
         void add(Run run, double part) {
@@ -43,6 +60,26 @@ public final class ComparedRuns {
         this.withinRuns = present(runs.withinRuns);
         this.decided = runs.decided.build().toArray();
         this.refuted = runs.refuted;
+        this.throughput = runs.instances.throughput();
+        this.shared = runs.shared;
+        this.onlyPooled = runs.onlyPooled;
+        this.pool = runs.instances.pool();
+        this.lacksHistograms = runs.instances.lacksHistograms();
+    }
+
+    /** The latencies of all instances; empty if there are none, or histograms are lacking. */
+    public Optional<Pool> pool() {
+        return pool;
+    }
+
+    /** Whether runs of an earlier release kept only the medians of their instances. */
+    public boolean lacksHistograms() {
+        return lacksHistograms;
+    }
+
+    /** All decisions over all the time, per second. */
+    public double throughput() {
+        return throughput.estimate();
     }
 
     private static double[] present(DoubleStream.Builder values) {

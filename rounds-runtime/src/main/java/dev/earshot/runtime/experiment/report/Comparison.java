@@ -1,12 +1,16 @@
 package dev.earshot.runtime.experiment.report;
 
+import dev.earshot.runtime.experiment.Design;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.run.Columns;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.ResultLines;
 import dev.earshot.runtime.experiment.run.Rows;
 import dev.earshot.runtime.experiment.run.Run;
+import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.notation.Spelling;
 import dev.earshot.runtime.statistics.Difference;
+import dev.earshot.runtime.statistics.Pool;
 import dev.earshot.runtime.statistics.Proportion;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -19,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /**
  * Two sets of results, setting by setting.
@@ -29,6 +34,8 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond) {
     private static final double RISK = 0.05;
+    private static final Set<Criterion> OF_SINGLE_RUNS =
+            Set.of(Criterion.MEDIAN, Criterion.TAIL, Criterion.TAIL_WITHIN);
 
     /**
      * One setting in both.
@@ -40,6 +47,16 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
         /** Copies the map. */
         public Compared {
             setting = java.util.Collections.unmodifiableMap(new LinkedHashMap<>(setting));
+        }
+
+        /** Whether runs of both had the same random numbers, and are compared in pairs. */
+        public boolean isPaired() {
+            return first.shared.stream().anyMatch(second.shared::contains);
+        }
+
+        /** Whether both have the latencies of all instances. */
+        public boolean isPooled() {
+            return first.pool().isPresent() && second.pool().isPresent();
         }
     }
 
@@ -91,6 +108,12 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
         Map<Compared, Set<Criterion>> worse = new LinkedHashMap<>();
         settings.forEach(one -> worse.put(one, EnumSet.noneOf(Criterion.class)));
         List<Question> byP = questions(threshold);
+        double risk = RISK / byP.size();
+        byP.removeIf(question -> OF_SINGLE_RUNS.contains(question.criterion())
+                && (question.setting().first().onlyPooled || question.setting().second().onlyPooled));
+        settings.stream()
+                .filter(one -> !hasTooFewRuns(one, risk))
+                .forEach(one -> byP.addAll(ofAllInstances(one, threshold)));
         byP.sort(Comparator.comparingDouble(Question::p));
         for (int i = 0; i < byP.size() && byP.get(i).p() <= RISK / (byP.size() - i); i++) {
             Question question = byP.get(i);
@@ -113,9 +136,42 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
     /** The settings with too few runs for any difference to be significant. */
     public List<Compared> undecided() {
         double risk = RISK / questions(0).size();
-        return settings.stream()
-                .filter(one -> Difference.least(one.first().runs(), one.second().runs()) > risk)
-                .toList();
+        return settings.stream().filter(one -> hasTooFewRuns(one, risk)).toList();
+    }
+
+    /** A warm-up that took all instances leaves no run to compare. */
+    private static boolean hasTooFewRuns(Compared one, double risk) {
+        return Difference.least(one.first().runs(), one.second().runs()) > risk
+                || Stream.of(one.first(), one.second())
+                        .anyMatch(runs -> runs.onlyPooled && runs.pool().isEmpty());
+    }
+
+    /** The p-values are doubled, to be two-sided as those of the medians are. */
+    private static List<Question> ofAllInstances(Compared one, double threshold) {
+        List<Question> questions = new ArrayList<>();
+        boolean paired = one.isPaired();
+        if (!Double.isNaN(one.first().throughput() + one.second().throughput())) {
+            questions.add(new Question(
+                    one,
+                    Criterion.THROUGHPUT,
+                    2 * one.first().throughput.exceeds(one.second().throughput, paired),
+                    one.first().throughput() > one.second().throughput() * (1 + threshold)));
+        }
+        if (one.isPooled()) {
+            Pool first = one.first().pool().orElseThrow();
+            Pool second = one.second().pool().orElseThrow();
+            for (Criterion criterion : Criterion.values()) {
+                criterion
+                        .statistic()
+                        .filter(it -> !first.isLowerBound(it) && !first.hasTooFew(it) && !second.hasTooFew(it))
+                        .ifPresent(it -> questions.add(new Question(
+                                one,
+                                criterion,
+                                2 * second.slowerThan(first, it, paired),
+                                second.estimate(it) > first.estimate(it) * (1 + threshold))));
+            }
+        }
+        return questions;
     }
 
     /** Whether the second decided anything anywhere. */
@@ -189,8 +245,15 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
                 if (!(part >= 0 && part <= 1)) {
                     throw broken(file, line);
                 }
-                ignored.forEach(key -> texts.set(key.ordinal(), "any"));
-                found.computeIfAbsent(texts, key -> new ComparedRuns.Builder()).add(run, part);
+                List<String> setting = new ArrayList<>(texts);
+                ignored.forEach(key -> setting.set(key.ordinal(), "any"));
+                ComparedRuns.Builder runs = found.computeIfAbsent(setting, key -> new ComparedRuns.Builder());
+                runs.add(run, part);
+                try {
+                    addInstances(runs, run, texts);
+                } catch (IllegalArgumentException e) {
+                    throw broken(file, line);
+                }
             });
             if (columns.get() == null) {
                 throw new IllegalArgumentException(file + " is empty; run the experiment again");
@@ -205,6 +268,17 @@ public record Comparison(List<Compared> settings, int onlyFirst, int onlySecond)
         Map<List<String>, ComparedRuns> samples = new LinkedHashMap<>();
         found.forEach((texts, runs) -> samples.put(texts, runs.build()));
         return samples;
+    }
+
+    private static void addInstances(ComparedRuns.Builder runs, Run run, List<String> texts) {
+        runs.instances.add(
+                run,
+                (long) instances(texts),
+                Spelling.parse(texts.get(Key.LIMIT.ordinal()), NamedValues::span)
+                        .toNanos());
+        boolean repeated =
+                texts.get(Key.RANDOM_NUMBERS.ordinal()).equals(Design.SHARED) && !runs.shared.add(run.seed());
+        runs.onlyPooled |= repeated || !texts.get(Key.WARM_UP.ordinal()).equals(Key.WARM_UP.byDefault());
     }
 
     private static Columns columns(Path file, String header) {

@@ -1,50 +1,53 @@
 package dev.earshot.runtime.experiment.report;
 
-import dev.earshot.runtime.experiment.run.Metric;
-import dev.earshot.runtime.statistics.Interval;
+import dev.earshot.runtime.statistics.Statistic;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The fastest of some settings, by median latency. A median hides up to half of the instances, so only settings that
- * decide take part.
+ * The fastest of some settings, by a statistic of all their instances. Only settings that decide take part.
  *
- * @param best empty if none decides
- * @param rivals the others that decide, and whose intervals reach that of the best
- * @param leftOut those that do not decide
+ * @param best empty if none decides; of equals the first
+ * @param rivals the others that decide, and are not significantly slower
+ * @param leftOut those that do not decide, or have no latencies
  */
 @NullMarked
-record Fastest(Optional<SettingSummary> best, List<SettingSummary> rivals, List<SettingSummary> leftOut) {
+public record Fastest(Optional<SettingSummary> best, List<SettingSummary> rivals, List<SettingSummary> leftOut) {
     /** A setting decides if it decided at least this percentage of its instances. */
-    static final int DECIDED_PERCENT = 99;
+    public static final int DECIDED_PERCENT = 99;
 
-    private static final Interval NEVER =
-            new Interval(Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY);
+    private static final double RISK = 0.05;
 
-    static Fastest of(List<SettingSummary> settings) {
+    /** Ranks the settings. The risk of ruling out the truly fastest is divided among its opponents. */
+    public static Fastest of(List<SettingSummary> settings, Statistic by) {
         List<SettingSummary> deciding =
-                settings.stream().filter(Fastest::decides).toList();
-        Optional<SettingSummary> best = deciding.stream()
-                .min(Comparator.comparingDouble(setting -> latency(setting).estimate()));
-        double high = best.map(Fastest::latency).orElse(NEVER).high();
+                settings.stream().filter(it -> Double.isFinite(score(it, by))).toList();
+        Optional<SettingSummary> best = deciding.stream().min(Comparator.comparingDouble(it -> score(it, by)));
         return new Fastest(
                 best,
                 deciding.stream()
-                        .filter(setting -> !best.equals(Optional.of(setting))
-                                && latency(setting).low() <= high)
+                        .filter(it -> !it.equals(best.orElseThrow())
+                                && slower(it, best.orElseThrow(), by) > RISK / (deciding.size() - 1))
                         .toList(),
-                settings.stream().filter(setting -> !decides(setting)).toList());
+                settings.stream().filter(it -> !Double.isFinite(score(it, by))).toList());
     }
 
-    private static boolean decides(SettingSummary setting) {
-        return 100 * setting.sum(Metric.DECIDED) >= DECIDED_PERCENT * (double) setting.instances()
-                && Double.isFinite(latency(setting).estimate());
+    /** What a setting is ranked by; infinite if it is left out. */
+    public static double score(SettingSummary setting, Statistic by) {
+        return setting.latencies()
+                .filter(pool -> setting.decides())
+                .map(pool -> pool.estimate(by))
+                .orElse(Double.POSITIVE_INFINITY);
     }
 
-    /** The median over runs. */
-    static Interval latency(SettingSummary setting) {
-        return setting.quantile(Metric.LATENCY, 0.5).orElse(NEVER);
+    private static double slower(SettingSummary one, SettingSummary other, Statistic by) {
+        return one.latencies()
+                .orElseThrow()
+                .slowerThan(
+                        other.latencies().orElseThrow(),
+                        by,
+                        one.setting().parameters().design().paired());
     }
 }

@@ -7,7 +7,9 @@ import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.plot.Plot;
 import dev.earshot.runtime.plot.Plot.Point;
 import dev.earshot.runtime.statistics.Interval;
-import dev.earshot.runtime.statistics.Quantiles;
+import dev.earshot.runtime.statistics.Latencies;
+import dev.earshot.runtime.statistics.Pool;
+import dev.earshot.runtime.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The plots of an experiment by the names of their files: figures along one key, a line for each setting of the others.
@@ -32,12 +35,14 @@ final class Plots {
 
     private final List<Key> lineKeys;
     private final boolean numeric;
+    private final boolean lacksHistograms;
     private final List<String> xs;
     private final Map<String, String> plots = new LinkedHashMap<>();
 
     private Plots(Summary summary) {
         this.experiment = summary.experiment();
         this.x = experiment.x();
+        this.lacksHistograms = summary.lacksHistograms();
         this.xs = experiment.axes().get(x);
         this.numeric = xs.stream().allMatch(text -> number(text).isPresent());
         List<Key> others = experiment.varied().stream().filter(key -> key != x).toList();
@@ -108,10 +113,10 @@ final class Plots {
                     null);
             along(
                     "throughput" + file,
-                    "Decisions per second, median over runs" + of,
+                    "Decisions per second, over all runs" + of,
                     "decisions/s",
                     facet.getValue(),
-                    setting -> setting.quantile(Metric.THROUGHPUT, 0.5),
+                    SettingSummary::throughput,
                     null);
             along(
                     "timeouts" + file,
@@ -128,25 +133,31 @@ final class Plots {
                     SettingSummary::good,
                     1.0);
             predicates(file, of, facet.getValue());
-            distribution(file, of, facet.getValue());
         }
     }
 
     private void latencies(String file, String of, Map<String, List<SettingSummary>> lines) {
-        along(
-                "latency" + file,
-                "Decision latency, median over runs" + of,
-                "ms",
-                lines,
-                setting -> setting.quantile(Metric.LATENCY, 0.5).map(Plots::millis),
-                null);
-        along(
-                "latency-p90" + file,
-                "Decision latency, quantile 0.9 over runs" + of,
-                "ms",
-                lines,
-                setting -> setting.tail(Metric.LATENCY, 0.9).map(Plots::millis),
-                null);
+        if (lacksHistograms) {
+            along(
+                    "latency" + file,
+                    "Decision latency, median of run medians" + of,
+                    "ms",
+                    lines,
+                    setting -> setting.quantile(Metric.LATENCY, 0.5).map(Plots::millis),
+                    null);
+        } else {
+            distribution(file, of, lines);
+            Statistic.REPORTED.forEach(statistic -> latency(statistic, file, of, lines));
+            along(
+                    "latency-max" + file,
+                    "Decision latency, maximum of all instances" + of,
+                    "ms",
+                    lines,
+                    setting -> setting.latencies()
+                            .map(pool -> pool.all().at(1) / 1e6)
+                            .map(max -> new Interval(max, max, max)),
+                    null);
+        }
         if (!experiment.axes().get(Key.CHANGE_AT).equals(List.of("never"))) {
             along(
                     "after-change" + file,
@@ -156,6 +167,25 @@ final class Plots {
                     setting -> setting.quantile(Metric.AFTER_CHANGE, 0.5).map(Plots::millis),
                     null);
         }
+    }
+
+    private void latency(Statistic statistic, String file, String of, Map<String, List<SettingSummary>> lines) {
+        List<Pool> pools = lines.values().stream()
+                .flatMap(List::stream)
+                .flatMap(it -> it.latencies().stream())
+                .toList();
+        String caveat = pools.stream().anyMatch(pool -> pool.hasTooFew(statistic))
+                ? " · too few samples for this quantile"
+                : pools.stream().anyMatch(pool -> pool.isLowerBound(statistic))
+                        ? " · a lower bound where instances are undecided"
+                        : "";
+        along(
+                "latency" + (statistic.equals(Statistic.P50) ? "" : "-" + statistic.key()) + file,
+                "Decision latency, " + statistic.name() + " of all instances" + of + caveat,
+                "ms",
+                lines,
+                setting -> setting.latencies().map(pool -> millis(pool.interval(statistic))),
+                null);
     }
 
     private static Interval millis(Interval nanos) {
@@ -263,7 +293,11 @@ final class Plots {
         for (Map.Entry<String, List<SettingSummary>> line : lines.entrySet()) {
             number++;
             String what = of + (line.getKey().isEmpty() ? "" : " · " + line.getKey());
-            Plot plot = new Plot("Distribution of decision latencies over runs" + what, "ms", "part of the runs")
+            Plot tail = new Plot("The tail of decision latencies" + what, "ms", "part that takes longer")
+                    .logarithmicX()
+                    .logarithmicY()
+                    .inSteps();
+            Plot plot = new Plot("Distribution of decision latencies" + what, "ms", "part of the instances")
                     .inSteps()
                     .logarithmicX()
                     .upTo(1);
@@ -272,23 +306,38 @@ final class Plots {
                 // as many lines as can be told apart, spread over all
                 int shown = Math.min(settings.size(), Plot.MOST_SERIES);
                 SettingSummary setting = settings.get(shown == 1 ? 0 : i * (settings.size() - 1) / (shown - 1));
-                plot.line(x.word() + "=" + setting.setting().texts().get(x), ecdf(setting.values(Metric.LATENCY)));
+                String name = x.word() + "=" + setting.setting().texts().get(x);
+                setting.latencies().map(Pool::all).ifPresent(all -> {
+                    plot.line(name, ecdf(all));
+                    tail.line(name, tail(all, setting.setting().limit().toNanos()));
+                });
             }
+            plots.put("tail" + file + (lines.size() == 1 ? "" : "-" + number), tail.svg());
             plots.put("ecdf" + file + (lines.size() == 1 ? "" : "-" + number), plot.svg());
         }
     }
 
-    private static List<Point> ecdf(double[] values) {
-        List<Point> points = new ArrayList<>();
-        if (values.length == 0) {
-            return points;
+    private static List<Point> ecdf(Latencies all) {
+        List<Point> points = new ArrayList<>(List.of(new Point(all.at(0) / 1e6, 0)));
+        long steps = Math.min(STEPS, all.count());
+        for (long i = 1; i <= steps; i++) {
+            points.add(new Point(all.at((double) i / steps) / 1e6, (double) i / steps));
         }
-        Quantiles quantiles = Quantiles.of(values);
-        int steps = Math.min(STEPS, values.length);
-        points.add(new Point(quantiles.at(1.0 / values.length) / 1e6, 0));
-        for (int i = 1; i <= steps; i++) {
-            points.add(new Point(quantiles.at((double) i / steps) / 1e6, (double) i / steps));
-        }
+        return points;
+    }
+
+    /** Points at equal distances on the logarithmic axis of shares. Undecided instances keep the line up until the limit. */
+    private static List<Point> tail(Latencies all, long limit) {
+        double count = all.count();
+        List<Point> points = new ArrayList<>(List.of(new Point(all.at(0) / 1e6, 1)));
+        IntStream.rangeClosed(0, STEPS)
+                .mapToDouble(i -> all.at(1 - StrictMath.pow(count, -(double) i / STEPS)))
+                .map(nanos -> Math.min(nanos, all.longestDecided()))
+                .distinct()
+                .forEach(nanos -> points.add(new Point(nanos / 1e6, Math.max(1, all.above(nanos)) / count)));
+        points.add(new Point(
+                (all.undecided() > 0 ? limit : all.longestDecided()) / 1e6, Math.max(1, all.undecided()) / count));
+        points.removeIf(point -> point.x() == 0);
         return points;
     }
 }

@@ -1,11 +1,13 @@
 package dev.earshot.runtime.experiment.report;
 
+import dev.earshot.runtime.experiment.Design;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.plot.Svg;
 import dev.earshot.runtime.statistics.Interval;
+import dev.earshot.runtime.statistics.Statistic;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import java.io.IOException;
@@ -26,6 +28,8 @@ import java.util.stream.Collectors;
 final class ReportPage {
     /** Longer tables are not read; the rest is in summary.json. */
     private static final int MOST_ROWS = 400;
+
+    private static final LatencyText LATENCY = new LatencyText(ReportPage::number);
 
     private final Summary summary;
     private final Experiment experiment;
@@ -63,6 +67,7 @@ final class ReportPage {
         }
         head();
         best();
+        latencies();
         plots();
         table();
         proved();
@@ -92,10 +97,8 @@ final class ReportPage {
                 "Every claim of an algorithm was watched at the lock-step cuts of every simulated run"
                         + (broken == 0 ? "; none was false. " : ". ")
                         + "A latency lasts from the proposal of an instance until the last process that is up has a result;"
-                        + " that of a run is the median over its instances, and an undecided one is longer than any."
-                        + " Bars and brackets are 95 % confidence intervals: of quantiles over runs from order statistics,"
-                        + " of proportions by Wilson's formula, with each run as a group whose rounds and instances depend"
-                        + " on each other.",
+                        + " an undecided one is longer than any. Latencies and throughput are over all instances after any warm-up."
+                        + " Bars and brackets are 95 % confidence intervals, with the run as the unit.",
                 "muted");
     }
 
@@ -119,8 +122,15 @@ final class ReportPage {
                 .forEach(setting -> groups.computeIfAbsent(Plots.label(setting, others), key -> new ArrayList<>())
                         .add(setting));
         out.append("<h2>Fastest ").append(text(experiment.x().word())).append("</h2>\n");
+        if (summary.lacksHistograms()) {
+            paragraph("Not ranked: these runs " + LatencyText.NO_HISTOGRAMS + ".", "muted");
+            return;
+        }
+        boolean paired = experiment.axes().get(Key.RANDOM_NUMBERS).equals(List.of(Design.SHARED));
         paragraph(
-                "Only settings that decided at least " + Fastest.DECIDED_PERCENT + " % of their instances are compared."
+                "By the mean latency of all instances" + (paired ? ", with runs compared in pairs" : "")
+                        + ". Only settings that decided at least " + Fastest.DECIDED_PERCENT
+                        + " % of their instances are compared."
                         + " The share that a setting decided is in parentheses.",
                 "muted");
         out.append("<div class=\"wrapped\">");
@@ -128,18 +138,23 @@ final class ReportPage {
                 "setting",
                 "fastest " + experiment.x().word(),
                 "decided",
-                "median latency, ms",
-                "as fast within the intervals",
-                "left out");
+                "mean latency, ms",
+                "not significantly slower",
+                "left out",
+                "lowest p99, ms");
         groups.forEach((name, settings) -> {
-            Fastest fastest = Fastest.of(settings);
+            Fastest fastest = Fastest.of(settings, Statistic.MEAN);
             row(
                     name.isEmpty() ? "all" : name,
                     fastest.best().map(this::valueOfX).orElse("none decides"),
                     fastest.best().map(ReportPage::share).orElse(""),
-                    fastest.best().map(Fastest::latency).map(ReportPage::millis).orElse(""),
+                    fastest.best().map(it -> latency(it, Statistic.MEAN)).orElse(""),
                     fastest.best().isEmpty() ? "" : withShares(fastest.rivals()),
-                    withShares(fastest.leftOut()));
+                    withShares(fastest.leftOut()),
+                    Fastest.of(settings, Statistic.P99)
+                            .best()
+                            .map(it -> latency(it, Statistic.P99) + " at " + valueOfX(it))
+                            .orElse(""));
         });
         close();
         out.append("</div>\n");
@@ -162,6 +177,27 @@ final class ReportPage {
         return number(Math.floor(1000 * setting.sum(Metric.DECIDED) / Math.max(1, setting.instances())) / 10) + " %";
     }
 
+    private static String latency(SettingSummary setting, Statistic statistic) {
+        return setting.latencies()
+                .map(pool -> LATENCY.interval(pool, statistic))
+                .orElse("");
+    }
+
+    private void latencies() {
+        out.append("<h2>Latency of all instances, ms</h2>\n");
+        open("setting", "instances", "mean", "p50", "p90", "p99", "p99.9", "max");
+        for (SettingSummary setting : shown()) {
+            List<String> cells = new ArrayList<>(List.of(label(setting)));
+            cells.add(
+                    setting.latencies().map(pool -> number(pool.all().count())).orElse(""));
+            Statistic.REPORTED.forEach(statistic -> cells.add(latency(setting, statistic)));
+            cells.add(setting.latencies().map(LATENCY::max).orElse(""));
+            row(cells.toArray(String[]::new));
+        }
+        close();
+        summary.notes().forEach(note -> paragraph(note, "muted"));
+    }
+
     private void plots() {
         out.append("<h2>Plots</h2>\n<div class=\"plots\">\n");
         plots.forEach((file, svg) -> out.append("<figure id=\"plot-")
@@ -179,10 +215,7 @@ final class ReportPage {
                 "setting",
                 "runs",
                 "decided",
-                "latency p50, ms",
-                "p90, ms",
-                "p99, ms",
-                "p99 in a run, ms",
+                "median of run medians, ms",
                 "rounds",
                 "phases",
                 "messages per decision",
@@ -199,15 +232,10 @@ final class ReportPage {
                     setting.quantile(Metric.LATENCY, 0.5)
                             .map(ReportPage::millis)
                             .orElse(""),
-                    setting.tail(Metric.LATENCY, 0.9).map(ReportPage::millis).orElse(""),
-                    setting.tail(Metric.LATENCY, 0.99).map(ReportPage::millis).orElse(""),
-                    setting.quantile(Metric.LATENCY_P99, 0.5)
-                            .map(ReportPage::millis)
-                            .orElse(""),
                     estimate(setting, Metric.ROUNDS),
                     estimate(setting, Metric.PHASES),
                     estimate(setting, Metric.MESSAGES),
-                    estimate(setting, Metric.THROUGHPUT),
+                    setting.throughput().map(it -> number(it.estimate())).orElse(""),
                     closings == 0 ? "" : number(100 * setting.sum(Metric.TIMEOUT) / closings) + " %",
                     number(setting.sum(Metric.LATE)),
                     number(setting.sum(Metric.EARLY)));
@@ -302,7 +330,7 @@ final class ReportPage {
                 experiment.repetitions()
                         + experiment
                                 .until()
-                                .map(it -> ", fewer where p" + Math.round(100 * it.part()) + " is known within "
+                                .map(it -> ", fewer where " + it.statistic().name() + " is known within "
                                         + number(100 * it.within()) + " %")
                                 .orElse(""));
         row("seed", "" + experiment.seed());

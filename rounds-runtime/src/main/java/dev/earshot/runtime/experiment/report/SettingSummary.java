@@ -1,9 +1,11 @@
 package dev.earshot.runtime.experiment.report;
 
 import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.experiment.run.AllInstances;
 import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.statistics.Interval;
+import dev.earshot.runtime.statistics.Pool;
 import dev.earshot.runtime.statistics.Proportion;
 import dev.earshot.runtime.statistics.Quantiles;
 import java.util.Arrays;
@@ -11,21 +13,43 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Aggregates the runs of one setting. Runs are independent of each other, but the events within a run are not. So
- * quantiles and their intervals are taken over runs, and the intervals for proportions of instances and rounds treat
- * each run as a cluster.
+ * Aggregates the runs of one setting. Runs are independent of each other, but the events within a run are not, so all
+ * intervals treat each run as a cluster.
  *
  * @param setting the setting
  * @param runs its runs, in the order of repetitions
+ * @param latencies of all their instances after the warm-up; empty if there are none, or histograms are lacking
+ * @param throughput all their decisions over all their time, per second
+ * @param lacksHistograms whether runs of an earlier release kept only the medians of their instances
  */
-public record SettingSummary(Setting setting, List<Run> runs) {
+public record SettingSummary(
+        Setting setting,
+        List<Run> runs,
+        Optional<Pool> latencies,
+        Optional<Interval> throughput,
+        boolean lacksHistograms) {
     /** Copies the list. */
     public SettingSummary {
         runs = List.copyOf(runs);
     }
 
+    /** Summarises these runs of the setting. */
+    public static SettingSummary of(Setting setting, List<Run> runs) {
+        AllInstances all = AllInstances.of(setting, runs);
+        return new SettingSummary(setting, runs, all.pool(), all.throughput().interval(), all.lacksHistograms());
+    }
+
+    /** Whether it decided enough of its instances to be ranked. */
+    public boolean decides() {
+        return 100 * sum(Metric.DECIDED) >= Fastest.DECIDED_PERCENT * (double) instances();
+    }
+
     /** The figure of every run that has it. */
     public double[] values(Metric metric) {
+        return values(runs, metric);
+    }
+
+    private static double[] values(List<Run> runs, Metric metric) {
         return runs.stream()
                 .mapToDouble(run -> run.measured().get(metric))
                 .filter(value -> !Double.isNaN(value))
@@ -66,8 +90,7 @@ public record SettingSummary(Setting setting, List<Run> runs) {
         List<Run> having = runs.stream()
                 .filter(run -> !Double.isNaN(run.measured().get(some)))
                 .toList();
-        SettingSummary those = new SettingSummary(setting, having);
-        return Proportion.ofGroups(those.values(some), those.values(all));
+        return Proportion.ofGroups(values(having, some), values(having, all));
     }
 
     /** The fraction of the watched instances with a good phase; nothing if the algorithm states no termination. */

@@ -6,6 +6,8 @@ import dev.earshot.runtime.experiment.run.Metric;
 import dev.earshot.runtime.experiment.run.Rows;
 import dev.earshot.runtime.experiment.run.Run;
 import dev.earshot.runtime.statistics.Interval;
+import dev.earshot.runtime.statistics.Pool;
+import dev.earshot.runtime.statistics.Statistic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -59,7 +61,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
     public static Summary of(Experiment experiment, List<Run> runs) {
         List<SettingSummary> settings = new ArrayList<>();
         for (Setting setting : experiment.settings()) {
-            settings.add(new SettingSummary(
+            settings.add(SettingSummary.of(
                     setting,
                     runs.stream()
                             .filter(run -> run.setting() == setting.index())
@@ -93,7 +95,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
     }
 
     private static double median(SettingSummary setting) {
-        return Fastest.latency(setting).estimate();
+        return setting.quantile(Metric.LATENCY, 0.5).map(Interval::estimate).orElse(Double.POSITIVE_INFINITY);
     }
 
     /** The planned number of instances, over all runs. */
@@ -124,8 +126,7 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
                 "until",
                 experiment
                         .until()
-                        .map(it ->
-                                "p" + Math.round(100 * it.part()) + " within " + Rows.number(100 * it.within()) + "%")
+                        .map(it -> it.statistic().name() + " within " + Rows.number(100 * it.within()) + "%")
                         .orElse(null));
         data.put("x", experiment.x().word());
         Map<String, Object> axes = new LinkedHashMap<>();
@@ -166,7 +167,48 @@ public record Summary(Experiment experiment, List<SettingSummary> settings) {
         Metric.PREDICATES.forEach(
                 (metric, name) -> predicates.put(name, interval(setting.proportion(metric, Metric.ROUNDS_SEEN))));
         data.put("predicates", predicates);
+        data.put("instance_latency_ns", setting.latencies().map(Summary::data).orElse(null));
+        data.put("decisions_per_s", interval(setting.throughput()));
         return data;
+    }
+
+    /** The latencies of all instances as data. */
+    public static Map<String, Object> data(Pool pool) {
+        Map<String, Object> data = new LinkedHashMap<>();
+        data.put("count", pool.all().count());
+        data.put("undecided", pool.all().undecided());
+        Statistic.REPORTED.forEach(statistic -> data.put(statistic.key(), data(pool, statistic)));
+        data.put("mean_at_least", pool.estimate(Statistic.MEAN));
+        data.put("max", finite(pool.all().at(1)));
+        return data;
+    }
+
+    /** One statistic of them as data. */
+    public static Map<String, Object> data(Pool pool, Statistic statistic) {
+        Map<String, Object> data = interval(Optional.of(pool.interval(statistic)));
+        if (pool.isLowerBound(statistic)) {
+            data.put("estimate", null);
+        }
+        data.put("too_few", pool.hasTooFew(statistic));
+        return data;
+    }
+
+    /** Whether some runs are of a release that kept only the medians of their instances. */
+    public boolean lacksHistograms() {
+        return settings.stream().anyMatch(SettingSummary::lacksHistograms);
+    }
+
+    /** What a table of latencies must explain: its marks, and its empty cells. */
+    public List<String> notes() {
+        List<String> notes = new ArrayList<>(LatencyText.legend(
+                settings.stream().flatMap(it -> it.latencies().stream()).toList(), Statistic.REPORTED));
+        if (lacksHistograms()) {
+            notes.add("these runs " + LatencyText.NO_HISTOGRAMS);
+        }
+        if (settings.stream().anyMatch(it -> it.latencies().isEmpty() && !it.lacksHistograms())) {
+            notes.add("where latencies are missing, the warm-up took all instances; shorten it, or raise instances");
+        }
+        return notes;
     }
 
     private static Map<String, Object> interval(Optional<Interval> found) {

@@ -2,9 +2,11 @@ package dev.earshot.runtime.experiment.run;
 
 import dev.earshot.runtime.experiment.Key;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -13,13 +15,12 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Columns {
-    private static final List<String> CURRENT = Rows.fields(Rows.header());
+    private static final List<String> PLACE = List.of("cell", "repetition", "seed");
+    private static final List<String> KEYS =
+            Stream.of(Key.values()).map(Rows::column).toList();
     private static final Set<Metric> REQUIRED = Set.of(Metric.DECIDED, Metric.LATENCY, Metric.BROKEN);
 
-    /** For each current column, its index in the file; -1 if the file has none. */
-    private final List<Integer> indices = new ArrayList<>();
-
-    private final int width;
+    private final List<String> names;
     private final boolean firstLayout;
 
     /**
@@ -28,31 +29,32 @@ public final class Columns {
      * @throws IllegalArgumentException if one is missing that a comparison needs, or one comes twice
      */
     public Columns(String header) {
-        List<String> names = Rows.fields(header);
-        width = names.size();
+        names = Rows.fields(header);
         // in the first layout, the number of proposed instances has the name of the key
         int last = names.lastIndexOf(Key.INSTANCES.word());
         firstLayout = last > names.indexOf(Key.INSTANCES.word()) && !names.contains(Metric.PROPOSED.column());
         if (firstLayout) {
             names.set(last, Metric.PROPOSED.column());
         }
-        for (String name : CURRENT) {
-            int index = names.indexOf(name);
-            boolean optional = Rows.LAST_KEYS.stream().map(Rows::column).anyMatch(name::equals);
-            if (index < 0 && Metric.of(name).map(REQUIRED::contains).orElse(!optional)) {
-                throw new IllegalArgumentException("has no column " + name);
-            }
-            if (index != names.lastIndexOf(name)) {
-                throw new IllegalArgumentException("has the column " + name + " twice");
-            }
-            indices.add(index);
+        PLACE.forEach(name -> check(name, true));
+        Stream.of(Key.values()).forEach(key -> check(Rows.column(key), !key.isOptional()));
+        Measurements.COLUMNS.forEach(
+                name -> check(name, Metric.of(name).filter(REQUIRED::contains).isPresent()));
+    }
+
+    private void check(String name, boolean required) {
+        if (required && !names.contains(name)) {
+            throw new IllegalArgumentException("has no column " + name);
+        }
+        if (names.indexOf(name) != names.lastIndexOf(name)) {
+            throw new IllegalArgumentException("has the column " + name + " twice");
         }
     }
 
     /** Parses a line as a run; empty if it is not one. */
     public Optional<Run> run(String row) {
         List<String> fields = Rows.fields(row);
-        Optional<Run> run = fields.size() == width ? Rows.run(current(fields)) : Optional.empty();
+        Optional<Run> run = fields.size() == names.size() ? parse(fields) : Optional.empty();
         // the first layout has this quantile of any number of instances, where it is just their maximum
         run.map(Run::measured)
                 .filter(measured -> firstLayout && measured.get(Metric.PROPOSED) < RunTotals.TAILED)
@@ -62,10 +64,32 @@ public final class Columns {
 
     /** The values of the keys in a line that {@link #run} could read. */
     public List<String> texts(String row) {
-        return Rows.texts(current(Rows.fields(row)));
+        Iterator<String> texts = select(KEYS, Rows.fields(row)).iterator();
+        List<String> values = new ArrayList<>();
+        for (Key key : Key.values()) {
+            String text = texts.next();
+            values.add(text.isEmpty() && key.isOptional() ? key.byDefault() : text);
+        }
+        return values;
     }
 
-    private List<String> current(List<String> fields) {
-        return indices.stream().map(index -> index < 0 ? "" : fields.get(index)).toList();
+    private Optional<Run> parse(List<String> fields) {
+        List<String> place = select(PLACE, fields);
+        try {
+            return Optional.of(new Run(
+                    Integer.parseInt(place.get(0)),
+                    Integer.parseInt(place.get(1)),
+                    Long.parseLong(place.get(2)),
+                    Measurements.parse(names, fields)));
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    private List<String> select(List<String> columns, List<String> fields) {
+        return columns.stream()
+                .map(names::indexOf)
+                .map(index -> index < 0 ? "" : fields.get(index))
+                .toList();
     }
 }

@@ -95,8 +95,7 @@ public final class ExperimentRunner {
         try (ResultFolder results = new ResultFolder(experiment, folder)) {
             ExperimentRunner sweep = new ExperimentRunner(experiment, results, Share.ALL, simulator);
             if (results.isOfOtherEarshot()) {
-                sweep.checkAll(threads, progress);
-                results.adopt();
+                results.adopt(sweep.checkAll(threads, progress));
             } else {
                 sweep.checkKept();
             }
@@ -125,47 +124,51 @@ public final class ExperimentRunner {
         }
         int step = Math.max(1, kept.size() / CHECKED);
         for (int i = 0; i < kept.size(); i += step) {
-            if (!repeats(kept.get(i))) {
+            if (!again(kept.get(i)).repeats(kept.get(i))) {
                 throw changed(kept.get(i));
             }
         }
     }
 
     /** A sample says too little of the runs of another Earshot, which may differ only where a rare fault occurs. */
-    private void checkAll(int threads, Progress progress) throws InterruptedException {
+    private List<Run> checkAll(int threads, Progress progress) throws InterruptedException {
         List<Run> kept = experiment.settings().stream()
                 .flatMap(setting -> results.of(setting.index(), Integer.MAX_VALUE).stream())
                 .toList();
-        Optional<Run> changed = firstChanged(kept, threads, progress);
-        if (changed.isPresent()) {
-            throw changed(changed.get());
+        List<Run> again = repeated(kept, threads, progress);
+        if (again.size() < kept.size()) {
+            throw changed(kept.get(again.size()));
         }
+        return again;
     }
 
     /** Makes simulated runs again; the first one that has other figures then. */
     Optional<Run> firstChanged(List<Run> runs, int threads, Progress progress) throws InterruptedException {
+        return runs.stream().skip(repeated(runs, threads, progress).size()).findFirst();
+    }
+
+    /** The runs as they are made now, up to the first one that has other figures. */
+    private List<Run> repeated(List<Run> runs, int threads, Progress progress) throws InterruptedException {
         ExecutorService pool = Executors.newFixedThreadPool(threads, Daemons.named("earshot-experiment"));
         try {
-            List<Future<Boolean>> same =
-                    runs.stream().map(run -> pool.submit(() -> repeats(run))).toList();
-            for (int i = 0; i < runs.size(); i++) {
-                if (!result(same.get(i))) {
-                    return Optional.of(runs.get(i));
-                }
+            List<Future<Run>> made =
+                    runs.stream().map(run -> pool.submit(() -> again(run))).toList();
+            List<Run> same = new ArrayList<>();
+            for (int i = 0; i < runs.size() && result(made.get(i)).repeats(runs.get(i)); i++) {
+                same.add(result(made.get(i)));
                 progress.at(i + 1, runs.size(), 0);
             }
-            return Optional.empty();
+            return same;
         } finally {
             pool.shutdownNow();
         }
     }
 
-    private boolean repeats(Run run) throws InterruptedException {
-        Run again = run(experiment.settings().get(run.setting()), run.repetition());
-        return Rows.row(again, experiment).equals(Rows.row(run, experiment));
+    private Run again(Run run) throws InterruptedException {
+        return run(experiment.settings().get(run.setting()), run.repetition());
     }
 
-    private static BadExperimentException changed(Run run) {
+    static BadExperimentException changed(Run run) {
         return new BadExperimentException(List.of("run " + run.repetition() + " of setting " + run.setting()
                 + " in the folder of results is not what it is when it is run now: Earshot or the protocol has"
                 + " changed since; choose another folder, or remove that one"));
@@ -290,24 +293,36 @@ public final class ExperimentRunner {
         if (!share.has(setting, 0)) {
             return 0;
         }
-        if (have >= FIRST_LOOK) {
-            double[] latencies = results.of(setting.index(), have).stream()
-                    .mapToDouble(run -> run.measured().get(Metric.LATENCY))
-                    .toArray();
-            if (until.get().holds(latencies)) {
-                return have;
-            }
+        if (have >= FIRST_LOOK && isKnown(until.get(), setting, results.of(setting.index(), have))) {
+            return have;
         }
         return Math.min(experiment.repetitions(), Math.max(FIRST_LOOK, have + have / 2));
+    }
+
+    /** Shards without histograms were stopped by the medians of their runs. With one instance, that is the same rule. */
+    private static boolean isKnown(StoppingRule rule, Setting setting, List<Run> runs) {
+        AllInstances all = AllInstances.of(setting, runs);
+        if (!rule.statistic().isMean()
+                && (all.lacksHistograms() || setting.parameters().instances() == 1)) {
+            return rule.holds(runs.stream()
+                    .mapToDouble(run -> run.measured().get(Metric.LATENCY))
+                    .toArray());
+        }
+        return all.pool().filter(rule::holds).isPresent();
     }
 
     private Run run(Setting setting, int repetition) throws InterruptedException {
         long seed = setting.seed(experiment.seed(), repetition);
         if (setting.parameters().real()) {
             RealRun run = new RealRun(setting.parameters(), seed);
+            List<String> rows = new ArrayList<>();
+            if (experiment.instanceRows()) {
+                run.rowsTo(rows::add);
+            }
             boolean cold = !setting.isOnProcesses() && warmUp.isFirst(setting);
             Measurements measured = (setting.isOnProcesses() ? run.onProcesses(setting, seed) : run.run())
-                    .set(Metric.COLD, cold ? 1 : 0);
+                    .set(Metric.COLD, cold ? 1 : 0)
+                    .rows(rows);
             return new Run(setting.index(), repetition, seed, measured, run.broken(), run.down());
         }
         return new Run(setting.index(), repetition, seed, simulator.run(setting, seed));

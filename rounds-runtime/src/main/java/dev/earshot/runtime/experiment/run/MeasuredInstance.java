@@ -107,9 +107,9 @@ final class MeasuredInstance<P extends RoundProcess<?, ?>> implements Instance<P
     void addTo(RunTotals totals, long change) {
         watch.finish();
         if (isOver() && results > 0 && failure == null) {
-            totals.decided(proposed, first, last, counts.executed(lastProcess), change);
+            totals.decided(number, proposed, first, last, counts.executed(lastProcess), change);
         } else {
-            totals.undecided(proposed, first, change);
+            totals.undecided(number, proposed, first, change);
         }
         totals.looked(counts, watch.facts());
         if (broken().isPresent()) {

@@ -77,7 +77,15 @@ public enum Metric {
     /** Claims. */
     BROKEN("broken", "instances that violated a claim"),
     /** Not warm. */
-    COLD("cold", "1 if the warm-up on Akka missed this setting and this is its first run in the JVM");
+    COLD("cold", "1 if the warm-up on Akka missed this setting and this is its first run in the JVM"),
+    /** The mean of latencies. */
+    LATENCY_MEAN("latency_mean_ns", "mean latency after the warm-up; inf if an instance is undecided"),
+    /** The longest latency. */
+    LATENCY_MAX("latency_max_ns", "longest latency after the warm-up"),
+    /** The time over which throughput is taken. */
+    MEASURED(
+            "measured_ns",
+            "time from the first proposal after the warm-up to the last decision, or to the limit if some are undecided");
 
     /** The metrics that count the rounds in which a predicate held, and the names of these. */
     public static final Map<Metric, String> PREDICATES = predicates();
@@ -93,6 +101,11 @@ public enum Metric {
     /** What it is called in files. */
     public String column() {
         return column;
+    }
+
+    /** Whether runs of 0.4.0 and before have it. */
+    boolean isOriginal() {
+        return compareTo(COLD) <= 0;
     }
 
     /** What it is. */

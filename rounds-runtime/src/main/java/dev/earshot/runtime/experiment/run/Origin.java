@@ -1,7 +1,10 @@
 package dev.earshot.runtime.experiment.run;
 
 import dev.earshot.runtime.experiment.Experiment;
+import dev.earshot.runtime.experiment.Key;
 import dev.earshot.specs.lockstep.CodeIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,5 +72,19 @@ public final class Origin {
         machine.put("system", System.getProperty("os.name") + " " + System.getProperty("os.arch"));
         machine.put("cores", "" + Runtime.getRuntime().availableProcessors());
         return machine;
+    }
+
+    /** Whether the folder has a study in which the key has just this value. */
+    public static boolean has(Path folder, Key key, String value) {
+        boolean[] found = {false};
+        try {
+            ResultLines.read(
+                    folder.resolve(ResultFolder.IDENTITY),
+                    (line, number) -> found[0] |= line.equals(key.word() + ": " + List.of(value)));
+        } catch (IOException e) {
+            // there is no study, or opening the folder reports why it cannot be read
+            return false;
+        }
+        return found[0];
     }
 }

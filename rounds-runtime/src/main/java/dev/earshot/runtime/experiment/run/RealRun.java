@@ -45,8 +45,11 @@ import java.util.function.LongSupplier;
  * omission).
  */
 final class RealRun {
+    /** An instance, counted from 1, and when it was due. */
+    private record Due(long number, long at) {}
+
     /** An instance that has come to its end; the decisions are null if a claim was false. */
-    private record Finished(long due, long at, Decisions<Object> decisions, Throwable thrown) {}
+    private record Finished(Due due, long at, Decisions<Object> decisions, Throwable thrown) {}
 
     /** New JVMs run this many instances before anything is measured. */
     private static final int WARM_UP = 300;
@@ -54,9 +57,9 @@ final class RealRun {
     private final Parameters parameters;
     private final LongSupplier clock;
     private final SplittableRandom random;
-    private final RunTotals totals = new RunTotals();
+    private final RunTotals totals;
     private final BlockingQueue<Finished> finished = new LinkedBlockingQueue<>();
-    private final List<Long> open = new ArrayList<>();
+    private final List<Due> open = new ArrayList<>();
     private final Faults faults;
     private final long coins;
     private final Parameters.Drawn drawn;
@@ -76,9 +79,11 @@ final class RealRun {
     /** @param clock the time in nanoseconds, from any origin; called by several threads */
     RealRun(Parameters parameters, long seed, LongSupplier clock) {
         this.parameters = parameters;
+        this.totals = new RunTotals(parameters);
         this.clock = clock;
         this.random = new SplittableRandom(seed);
-        this.faults = Faults.seeded(random.nextLong());
+        this.faults =
+                Faults.seeded(random.nextLong()).aligned(parameters.design().paired());
         this.coins = random.nextLong();
         this.drawn = parameters.draw(seed);
         this.change = drawn.change();
@@ -86,6 +91,10 @@ final class RealRun {
 
     Optional<BrokenRun> broken() {
         return Optional.ofNullable(broken);
+    }
+
+    void rowsTo(Consumer<String> taker) {
+        totals.rowsTo(taker);
     }
 
     List<Pid> down() {
@@ -138,9 +147,9 @@ final class RealRun {
                     group::hasFailed,
                     end -> ended.put(end.decisions().instance(), end));
             down = group.down();
-            Iterator<Long> dues = List.copyOf(open).iterator();
+            Iterator<Due> dues = List.copyOf(open).iterator();
             return measured(group.examine(it -> {
-                long due = dues.next();
+                Due due = dues.next();
                 long at = it.decisions()
                         .map(Decisions::instance)
                         .map(ended::get)
@@ -156,9 +165,9 @@ final class RealRun {
     }
 
     private Measurements measured(Traffic traffic) {
+        open.forEach(due -> totals.undecided(due.number(), due.at(), Double.POSITIVE_INFINITY, change));
         omitted();
-        open.forEach(due -> totals.undecided(due, Double.POSITIVE_INFINITY, change));
-        return totals.measured(traffic, parameters);
+        return totals.measured(traffic);
     }
 
     /** Proposes what the load allows until all have ended or the time is up. */
@@ -206,12 +215,13 @@ final class RealRun {
         while (parameters.load().rate() > 0
                 && proposed < parameters.instances()
                 && arrival < parameters.limit().toNanos()) {
-            open.add(arrival);
+            totals.undecided(proposed + 1L, arrival, Double.POSITIVE_INFINITY, change);
             next();
         }
     }
 
-    private void proposeOne(Function<List<Object>, CompletionStage<Decisions<Object>>> group, long due) {
+    private void proposeOne(Function<List<Object>, CompletionStage<Decisions<Object>>> group, long at) {
+        Due due = new Due(proposed + 1L, at);
         List<Object> inputs = ProposedInputs.of(parameters.protocol(), parameters.n(), parameters.inputs(), random);
         open.add(due);
         group.apply(inputs)
@@ -267,10 +277,10 @@ final class RealRun {
                 && end.at() >= parameters.limit().toNanos()) {
             return;
         }
-        open.remove((Long) end.due());
+        open.remove(end.due());
         if (thrown != null || undefined.isPresent()) {
             undefined.ifPresentOrElse(this::broken, () -> failed(thrown));
-            totals.undecided(end.due(), Double.POSITIVE_INFINITY, change);
+            totals.undecided(end.due().number(), end.due().at(), Double.POSITIVE_INFINITY, change);
             return;
         }
         RunRecord record = recorded.orElseThrow();
@@ -282,9 +292,9 @@ final class RealRun {
                         .orElse(-1)
                 + 1;
         if (some) {
-            totals.decided(end.due(), Double.NaN, end.at(), rounds, change);
+            totals.decided(end.due().number(), end.due().at(), Double.NaN, end.at(), rounds, change);
         } else {
-            totals.undecided(end.due(), Double.POSITIVE_INFINITY, change);
+            totals.undecided(end.due().number(), end.due().at(), Double.POSITIVE_INFINITY, change);
         }
         totals.looked(RoundCounts.of(record), RunFacts.of(parameters.protocol(), record));
     }

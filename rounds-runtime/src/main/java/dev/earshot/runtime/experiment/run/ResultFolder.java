@@ -25,7 +25,7 @@ import java.util.zip.CRC32;
  */
 final class ResultFolder implements RunStore, AutoCloseable {
     private static final String LOG = "runs.log";
-    private static final String IDENTITY = "experiment.txt";
+    static final String IDENTITY = "experiment.txt";
     private static final long SYNC_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private record Place(int setting, int repetition) implements Comparable<Place> {
@@ -115,7 +115,8 @@ final class ResultFolder implements RunStore, AutoCloseable {
                 }
             });
         }
-        return header.stream().allMatch(Rows.header(experiment)::equals)
+        return header.stream()
+                        .allMatch(List.of(Rows.header(experiment, false), Rows.header(experiment, true))::contains)
                 && experiment.settings().stream()
                         .noneMatch(setting -> setting.parameters().real());
     }
@@ -125,9 +126,11 @@ final class ResultFolder implements RunStore, AutoCloseable {
         return ofOtherEarshot;
     }
 
-    /** Records that this Earshot makes the same runs. */
-    void adopt() {
+    /** Records that this Earshot makes the same runs, and keeps them with all that it measures. */
+    void adopt(List<Run> repeated) {
+        repeated.forEach(this::add);
         try {
+            log.force(false);
             AtomicFile.write(folder.resolve(IDENTITY), Origin.of(experiment));
             ofOtherEarshot = false;
         } catch (IOException e) {
@@ -149,10 +152,13 @@ final class ResultFolder implements RunStore, AutoCloseable {
         if (!Files.exists(file)) {
             return;
         }
+        Columns current = new Columns(Rows.header(experiment, false));
+        Columns original = new Columns(Rows.header(experiment, true));
         ResultLines.read(file, (line, number) -> {
             int end = checked ? line.lastIndexOf(' ') : line.length();
             if (end > 0 && (!checked || line.substring(end + 1).equals(checksum(line.substring(0, end))))) {
-                Rows.run(line.substring(0, end))
+                current.run(line.substring(0, end))
+                        .or(() -> original.run(line.substring(0, end)))
                         .filter(run -> run.setting() >= 0
                                 && run.setting() < experiment.settings().size())
                         .ifPresent(run -> runs.put(new Place(run.setting(), run.repetition()), run));
@@ -179,8 +185,9 @@ final class ResultFolder implements RunStore, AutoCloseable {
     @Override
     public synchronized void add(Run run) {
         runs.put(new Place(run.setting(), run.repetition()), run);
-        String row = row(run);
+        String row = Rows.row(run, experiment, false);
         try {
+            InstanceRows.keep(run, folder);
             append(row + " " + checksum(row) + "\n");
             if (System.nanoTime() - synced > SYNC_NANOS) {
                 log.force(false);
@@ -189,10 +196,6 @@ final class ResultFolder implements RunStore, AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("a result cannot be written to " + folder.resolve(LOG), e);
         }
-    }
-
-    private String row(Run run) {
-        return Rows.row(run, experiment);
     }
 
     private void append(String text) throws IOException {
@@ -210,12 +213,14 @@ final class ResultFolder implements RunStore, AutoCloseable {
 
     /** Sorts everything into {@code runs.csv} and ends the log. */
     synchronized void seal() {
+        boolean original = runs.values().stream()
+                .allMatch(run -> run.measured().histogram().isEmpty());
         try {
             AtomicFile.writeLines(
                     folder.resolve(Rows.FILE),
                     Stream.concat(
-                            Stream.of(Rows.header(experiment)),
-                            runs.values().stream().map(this::row)));
+                            Stream.of(Rows.header(experiment, original)),
+                            runs.values().stream().map(run -> Rows.row(run, experiment, original))));
             log.close();
             Files.delete(folder.resolve(LOG));
         } catch (IOException e) {

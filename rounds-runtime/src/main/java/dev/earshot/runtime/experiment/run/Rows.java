@@ -4,7 +4,10 @@ import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs as lines of comma-separated values (RFC 4180), one a line, without line breaks in values. */
@@ -12,47 +15,58 @@ public final class Rows {
     /** The file of a folder in which runs are kept. */
     public static final String FILE = "runs.csv";
 
-    /** The last keys. Their columns follow the measurements, and only an experiment that uses one of them has these. */
-    static final List<Key> LAST_KEYS =
-            Stream.of(Key.values()).filter(Key::isOptional).toList();
+    /** The columns of these keys follow the original measurements, if an experiment uses one of them. */
+    private static final List<Key> AFTER_ORIGINAL = List.of(Key.JOURNAL, Key.SUSPECT_AFTER);
 
-    private static final int FIRST_METRIC = 3 + Key.values().length - LAST_KEYS.size();
-    private static final int END_OF_METRICS = FIRST_METRIC + Metric.values().length;
+    private static final int ORIGINAL =
+            (int) Stream.of(Metric.values()).filter(Metric::isOriginal).count();
+
+    private static final Pattern PLAIN = Pattern.compile("[^\",\r\n]*");
 
     private Rows() {}
 
-    /** The names of all columns. */
-    public static String header() {
-        List<String> names = new ArrayList<>(List.of("cell", "repetition", "seed"));
-        Stream.of(Key.values()).map(Rows::column).forEach(names::add);
-        names.addAll(
-                FIRST_METRIC, Stream.of(Metric.values()).map(Metric::column).toList());
-        return String.join(",", names);
-    }
-
-    /** The names of the columns that the experiment has. */
-    static String header(Experiment experiment) {
-        return hasLastKeys(experiment)
-                ? header()
-                : String.join(",", fields(header()).subList(0, END_OF_METRICS));
-    }
-
-    private static boolean hasLastKeys(Experiment experiment) {
-        return LAST_KEYS.stream().anyMatch(key -> key.isNamed(experiment.axes().get(key)));
+    /**
+     * The names of the columns that the experiment has.
+     *
+     * @param original whether to end with the columns that 0.4.0 had
+     */
+    static String header(Experiment experiment, boolean original) {
+        return line(experiment, "cell,repetition,seed", Rows::column, Measurements.COLUMNS, original);
     }
 
     static String column(Key key) {
         return key.word().replace('-', '_');
     }
 
-    /** The run as a line, without its end. */
-    static String row(Run run, Experiment experiment) {
-        List<String> fields = new ArrayList<>(List.of("" + run.setting(), "" + run.repetition(), "" + run.seed()));
-        experiment.settings().get(run.setting()).texts().values().forEach(text -> fields.add(quoted(text)));
-        for (Metric metric : Metric.values()) {
-            fields.add(FIRST_METRIC + metric.ordinal(), number(run.measured().get(metric)));
+    /** The run as a line under that header, without its end. */
+    static String row(Run run, Experiment experiment, boolean original) {
+        Map<Key, String> texts = experiment.settings().get(run.setting()).texts();
+        return line(
+                experiment,
+                run.setting() + "," + run.repetition() + "," + run.seed(),
+                key -> quoted(texts.get(key)),
+                run.measured().texts(),
+                original);
+    }
+
+    /** No column of a release ever moves, so keys and measurements alternate. */
+    private static String line(
+            Experiment experiment, String start, Function<Key, String> text, List<String> measured, boolean original) {
+        Predicate<Key> used = key -> key.isNamed(experiment.axes().get(key));
+        List<String> fields = new ArrayList<>(List.of(start));
+        Stream.of(Key.values()).filter(key -> !key.isOptional()).map(text).forEach(fields::add);
+        fields.addAll(measured.subList(0, ORIGINAL));
+        if (AFTER_ORIGINAL.stream().anyMatch(used)) {
+            AFTER_ORIGINAL.stream().map(text).forEach(fields::add);
         }
-        return String.join(",", hasLastKeys(experiment) ? fields : fields.subList(0, END_OF_METRICS));
+        if (!original) {
+            fields.addAll(measured.subList(ORIGINAL, measured.size()));
+            Stream.of(Key.values())
+                    .filter(key -> key.isOptional() && !AFTER_ORIGINAL.contains(key) && used.test(key))
+                    .map(text)
+                    .forEach(fields::add);
+        }
+        return String.join(",", fields);
     }
 
     /** Formats a missing value as empty, and a whole number without a decimal point. */
@@ -69,54 +83,9 @@ public final class Rows {
     }
 
     private static String quoted(String text) {
-        return text.matches("[^\",\r\n]*")
+        return PLAIN.matcher(text).matches()
                 ? text
                 : '"' + text.replace("\"", "\"\"").replaceAll("\\R", " ") + '"';
-    }
-
-    /** Parses a line as a run; empty if it is not one. */
-    public static Optional<Run> run(String row) {
-        return run(fields(row));
-    }
-
-    static Optional<Run> run(List<String> fields) {
-        if (fields.size() != END_OF_METRICS && fields.size() != END_OF_METRICS + LAST_KEYS.size()) {
-            return Optional.empty();
-        }
-        try {
-            Measurements measured = new Measurements();
-            for (Metric metric : Metric.values()) {
-                String field = fields.get(FIRST_METRIC + metric.ordinal());
-                measured.set(metric, value(field));
-            }
-            return Optional.of(new Run(
-                    Integer.parseInt(fields.get(0)),
-                    Integer.parseInt(fields.get(1)),
-                    Long.parseLong(fields.get(2)),
-                    measured));
-        } catch (NumberFormatException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static double value(String field) {
-        return field.isEmpty()
-                ? Double.NaN
-                : field.equals("inf") ? Double.POSITIVE_INFINITY : Double.parseDouble(field);
-    }
-
-    /** The values of the keys in the line, which {@link #run} could read. */
-    public static List<String> texts(String row) {
-        return texts(fields(row));
-    }
-
-    static List<String> texts(List<String> fields) {
-        List<String> texts = new ArrayList<>(fields.subList(3, FIRST_METRIC));
-        for (int i = 0; i < LAST_KEYS.size(); i++) {
-            String text = END_OF_METRICS + i < fields.size() ? fields.get(END_OF_METRICS + i) : "";
-            texts.add(text.isEmpty() ? LAST_KEYS.get(i).byDefault() : text);
-        }
-        return texts;
     }
 
     static List<String> fields(String row) {

@@ -27,4 +27,9 @@ public record Run(
     public Run(int setting, int repetition, long seed, Measurements measured) {
         this(setting, repetition, seed, measured, Optional.empty(), List.of());
     }
+
+    /** Whether it has the seed and the figures of a stored run. */
+    boolean repeats(Run stored) {
+        return seed == stored.seed && measured.repeats(stored.measured);
+    }
 }

@@ -4,12 +4,11 @@ import dev.earshot.runtime.experiment.Parameters;
 import dev.earshot.runtime.experiment.processes.Traffic;
 import dev.earshot.runtime.monitor.RoundFacts;
 import dev.earshot.runtime.monitor.RunFacts;
-import dev.earshot.runtime.statistics.Quantiles;
+import dev.earshot.runtime.statistics.Latencies;
+import dev.earshot.runtime.statistics.Tally;
 import dev.earshot.specs.lockstep.GoodPhaseWatch;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
+import java.util.function.Consumer;
 
 /** Sums up the instances of one run. */
 final class RunTotals {
@@ -17,11 +16,11 @@ final class RunTotals {
     static final int TAILED = 100;
 
     private final double[] sums = new double[Metric.values().length];
-    private final List<Double> latencies = new ArrayList<>();
-    private final List<Double> firsts = new ArrayList<>();
-    private final List<Double> afterChange = new ArrayList<>();
-    private final List<Double> rounds = new ArrayList<>();
-    private final List<Double> untilGood = new ArrayList<>();
+    private final Tally latencies = new Tally();
+    private final Tally firsts = new Tally();
+    private final Tally afterChange = new Tally();
+    private final Tally rounds = new Tally();
+    private final Tally untilGood = new Tally();
     private long count;
     private long decided;
     private long broken;
@@ -29,12 +28,46 @@ final class RunTotals {
     private long kept;
     private long good;
     private long lastDecision;
+    private final Parameters parameters;
+    private final Tally afterWarmUp = new Tally();
+    /** When the first instance after the warm-up was proposed. */
+    private long warmAt = Long.MAX_VALUE;
+
+    private long lastWarmDecision;
+    private Consumer<String> rows;
+
+    RunTotals(Parameters parameters) {
+        this.parameters = parameters;
+    }
+
+    /** Hands over a row for each instance as it ends. */
+    void rowsTo(Consumer<String> taker) {
+        rows = taker;
+    }
+
+    private void ended(long number, long proposed, double latency, double executedRounds) {
+        count++;
+        latencies.add(latency);
+        boolean warmUp = parameters.design().isWarmUp(number, proposed);
+        if (rows != null) {
+            rows.accept(InstanceRows.row(number, proposed, latency, executedRounds, warmUp));
+        }
+        if (warmUp) {
+            return;
+        }
+        warmAt = Math.min(warmAt, proposed);
+        if (Double.isFinite(latency)) {
+            afterWarmUp.add(latency);
+            lastWarmDecision = Math.max(lastWarmDecision, proposed + (long) latency);
+        } else {
+            afterWarmUp.addUndecided(1, parameters.limit().toNanos() - proposed);
+        }
+    }
 
     /** An instance was decided by all; times from the start of the run. */
-    void decided(long proposed, double first, long last, int executedRounds, long change) {
-        count++;
+    void decided(long number, long proposed, double first, long last, int executedRounds, long change) {
         decided++;
-        latencies.add((double) last - proposed);
+        ended(number, proposed, (double) last - proposed, executedRounds);
         addFirst(first - proposed);
         rounds.add((double) executedRounds);
         lastDecision = Math.max(lastDecision, last);
@@ -44,9 +77,8 @@ final class RunTotals {
     }
 
     /** An instance was not decided by all before the limit; the first result came at this time, or never. */
-    void undecided(long proposed, double first, long change) {
-        count++;
-        latencies.add(Double.POSITIVE_INFINITY);
+    void undecided(long number, long proposed, double first, long change) {
+        ended(number, proposed, Double.POSITIVE_INFINITY, Double.NaN);
         addFirst(first - proposed);
         if (change >= proposed) {
             afterChange.add(Double.POSITIVE_INFINITY);
@@ -87,7 +119,7 @@ final class RunTotals {
     }
 
     /** The run of this many instances in figures. */
-    Measurements measured(Traffic traffic, Parameters parameters) {
+    Measurements measured(Traffic traffic) {
         long messages = traffic.posted();
         Measurements measured = new Measurements();
         for (Metric counted : Metric.values()) {
@@ -102,13 +134,14 @@ final class RunTotals {
                         ? lastDecision
                         : parameters.limit().toNanos())
                 / 1e9;
-        double median = at(rounds, 0.5);
-        return measured.set(Metric.PROPOSED, count)
+        double median = rounds.at(0.5);
+        return withHistogram(measured)
+                .set(Metric.PROPOSED, count)
                 .set(Metric.DECIDED, decided)
-                .set(Metric.LATENCY, latencies.isEmpty() ? Double.POSITIVE_INFINITY : at(latencies, 0.5))
-                .set(Metric.LATENCY_P99, latencies.size() < TAILED ? Double.NaN : at(latencies, 0.99))
-                .set(Metric.FIRST, at(firsts, 0.5))
-                .set(Metric.AFTER_CHANGE, at(afterChange, 0.5))
+                .set(Metric.LATENCY, latencies.count() == 0 ? Double.POSITIVE_INFINITY : latencies.at(0.5))
+                .set(Metric.LATENCY_P99, latencies.count() < TAILED ? Double.NaN : latencies.at(0.99))
+                .set(Metric.FIRST, firsts.at(0.5))
+                .set(Metric.AFTER_CHANGE, afterChange.at(0.5))
                 .set(Metric.ROUNDS, median)
                 .set(
                         Metric.PHASES,
@@ -121,15 +154,30 @@ final class RunTotals {
                 .set(Metric.KERNEL, seen == 0 ? Double.NaN : sums[Metric.KERNEL.ordinal()] / seen)
                 .set(Metric.WATCHED, watched)
                 .set(Metric.KEPT, kept)
-                .set(Metric.GOOD, untilGood.isEmpty() ? Double.NaN : good)
-                .set(Metric.UNTIL_GOOD, at(untilGood, 0.5))
+                .set(Metric.GOOD, untilGood.count() == 0 ? Double.NaN : good)
+                .set(Metric.UNTIL_GOOD, untilGood.at(0.5))
                 .set(Metric.BROKEN, broken);
     }
 
-    private static double at(List<Double> values, double part) {
-        return values.isEmpty()
-                ? Double.NaN
-                : Quantiles.of(values.stream().flatMapToDouble(DoubleStream::of).toArray())
-                        .at(part);
+    private Measurements withHistogram(Measurements measured) {
+        if (parameters.load().rate() == 0) {
+            // in a closed loop, an instance that hangs would otherwise hide all that wait behind it
+            afterWarmUp.addUndecided(
+                    parameters.instances() - Math.max(count, parameters.design().warmInstances()), 0);
+        }
+        Latencies all = afterWarmUp.latencies();
+        long end = all.undecided() > 0 || count < parameters.instances()
+                ? parameters.limit().toNanos()
+                : lastWarmDecision;
+        // a run that hangs in its warm-up has spent its time too
+        long start = warmAt == Long.MAX_VALUE
+                ? Math.max(lastDecision, parameters.design().warmNanos())
+                : warmAt;
+        return measured.histogram(all)
+                .set(
+                        Metric.LATENCY_MEAN,
+                        all.undecided() > 0 ? Double.POSITIVE_INFINITY : Math.rint(all.sum() / all.count()))
+                .set(Metric.LATENCY_MAX, all.at(1))
+                .set(Metric.MEASURED, Math.max(0, end - start));
     }
 }

@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
 
 /** An experiment whose runs are dealt to shards, which need not hear of each other. Not part of the API. */
@@ -64,6 +65,20 @@ public final class ShardedExperiment {
         return runner.runs();
     }
 
+    /** The first so many runs of each setting, in memory; the earlier ones are not made again. Not for a stopping rule. */
+    public static List<Run> some(
+            Experiment experiment,
+            ToIntFunction<Setting> repetitions,
+            List<Run> earlier,
+            int threads,
+            ExperimentRunner.Progress progress)
+            throws InterruptedException {
+        ExperimentRunner runner = new ShardedExperiment(experiment, 1)
+                .runner(earlier, run -> {}, (setting, repetition) -> repetition < repetitions.applyAsInt(setting));
+        runner.all(threads, progress);
+        return runner.runs();
+    }
+
     /**
      * Sorts the runs of all shards. No run is made.
      *
@@ -110,7 +125,7 @@ public final class ShardedExperiment {
         for (Setting setting : experiment.settings()) {
             for (Run there : results.of(setting.index(), experiment.repetitions())) {
                 Run here = ofShards.runs(setting.index()).getOrDefault(there.repetition(), there);
-                if (!Rows.row(here, experiment).equals(Rows.row(there, experiment))) {
+                if (!here.repeats(there)) {
                     throw new BadExperimentException(List.of(folder + " has other figures than the shards for run "
                             + there.repetition() + " of setting " + there.setting()
                             + "; choose another folder, or remove that one"));

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * One run in virtual time: a simulation, and the load on it. The same setting and seed give the same run.
@@ -31,7 +32,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     private final Watcher<P> watcher;
     private final Simulation<P> simulation;
     private final List<MeasuredInstance<P>> open = new ArrayList<>();
-    private final RunTotals totals = new RunTotals();
+    private final RunTotals totals;
     private final long limit;
     private final long change;
     private BrokenRun broken;
@@ -45,6 +46,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     public SimulatedRun(Protocol<P> protocol, Parameters parameters, long seed, Watcher<P> watcher) {
         this.protocol = protocol;
         this.parameters = parameters;
+        this.totals = new RunTotals(parameters);
         this.watcher = watcher;
         this.random = new SplittableRandom(seed);
         this.limit = parameters.limit().toNanos();
@@ -65,7 +67,7 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
             }
         }
         open.forEach(this::close);
-        return totals.measured(Traffic.of(simulation.messages(), simulation.counts()), parameters);
+        return totals.measured(Traffic.of(simulation.messages(), simulation.counts()));
     }
 
     /** The time now, in virtual nanoseconds. */
@@ -76,6 +78,10 @@ public final class SimulatedRun<P extends RoundProcess<?, ?>> {
     /** The first claim that was false, and how that came about. */
     Optional<BrokenRun> broken() {
         return Optional.ofNullable(broken);
+    }
+
+    void rowsTo(Consumer<String> taker) {
+        totals.rowsTo(taker);
     }
 
     private boolean isOver() {

@@ -9,8 +9,8 @@ import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Toys;
 import dev.earshot.runtime.experiment.run.ExperimentRunner;
+import dev.earshot.runtime.experiment.run.Measurements;
 import dev.earshot.runtime.experiment.run.Metric;
-import dev.earshot.runtime.experiment.run.Rows;
 import dev.earshot.runtime.experiment.run.Run;
 import java.io.File;
 import java.nio.file.Files;
@@ -75,13 +75,13 @@ class ExperimentReportTest {
         for (int setting = 0; setting < experiment.settings().size(); setting++) {
             for (int i = 0; i < 20; i++) {
                 boolean decides = i < deciding[setting % deciding.length];
-                List<String> row = new ArrayList<>(List.of("" + setting, "" + i, "0"));
-                Stream.of(Key.values()).filter(key -> !key.isOptional()).forEach(key -> row.add(""));
-                for (Metric metric : Metric.values()) {
-                    String latency = decides ? millis[setting % millis.length] + "000000" : "inf";
-                    row.add(metric == Metric.LATENCY ? latency : metric == Metric.DECIDED && decides ? "1" : "0");
-                }
-                runs.add(Rows.run(String.join(",", row)).orElseThrow());
+                Measurements measured = new Measurements();
+                Stream.of(Metric.values()).forEach(metric -> measured.set(metric, 0));
+                measured.set(Metric.DECIDED, decides ? 1 : 0)
+                        .set(
+                                Metric.LATENCY,
+                                decides ? millis[setting % millis.length] * 1e6 : Double.POSITIVE_INFINITY);
+                runs.add(new Run(setting, i, i, measured));
             }
         }
         ExperimentReport.write(Summary.of(experiment, runs), folder, Map.of());
@@ -94,9 +94,9 @@ class ExperimentReportTest {
         int[] millis = {5, 8, 8, 9};
 
         assertThat(page(timeouts, millis, new int[] {13, 20, 20, 20}))
-                .contains("all | 20ms | 100 % | 8 [8, 8] | 30ms (100 %) | 10ms (65 %)<");
+                .contains("all | 20ms | 100 % | 8 [8, 8] | 30ms (100 %) | 10ms (65 %) | 8* at 20ms<");
         assertThat(page(timeouts, millis, new int[] {13, 19, 0, 0}))
-                .contains("all | none decides |  |  |  | 10ms (65 %), 20ms (95 %), 30ms (0 %), 40ms (0 %)<");
+                .contains("all | none decides |  |  |  | 10ms (65 %), 20ms (95 %), 30ms (0 %), 40ms (0 %) | <");
     }
 
     @Test

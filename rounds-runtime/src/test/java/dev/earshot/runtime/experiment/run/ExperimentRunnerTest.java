@@ -294,13 +294,15 @@ class ExperimentRunnerTest {
         List<Run> few = run("protocol: ToyLastVoting\ninstances: 99\nrepetitions: 99\n", folder.resolve("few"), 1);
         List<Run> many = run("protocol: ToyLastVoting\ninstances: 100\nrepetitions: 1\n", folder.resolve("many"), 1);
 
-        assertThat(Rows.header().split(",")).doesNotHaveDuplicates();
+        assertThat(Rows.header(Toys.read("protocol: ToyLastVoting\njournal: 1ms\nwarm-up: 1ms\n"), false)
+                        .split(","))
+                .doesNotHaveDuplicates();
         assertThat(measured(few, 0, Metric.LATENCY_P99)).isNaN();
         assertThat(measured(many, 0, Metric.LATENCY_P99)).isEqualTo(20e6);
         Setting setting = Toys.read("protocol: ToyLastVoting\n").settings().get(0);
-        assertThat(new SettingSummary(setting, few).tail(Metric.LATENCY, 0.99)).isEmpty();
-        assertThat(new SettingSummary(setting, few).tail(Metric.LATENCY, 0.9)).isPresent();
-        assertThat(new SettingSummary(setting, few.subList(0, 2)).tail(Metric.LATENCY, 0.9))
+        assertThat(SettingSummary.of(setting, few).tail(Metric.LATENCY, 0.99)).isEmpty();
+        assertThat(SettingSummary.of(setting, few).tail(Metric.LATENCY, 0.9)).isPresent();
+        assertThat(SettingSummary.of(setting, few.subList(0, 2)).tail(Metric.LATENCY, 0.9))
                 .isEmpty();
     }
 

@@ -78,7 +78,7 @@ class RecoveryStudyTest {
     }
 
     @Test
-    void a_folder_with_journals_has_their_columns_last_and_resumes_and_compares() throws Exception {
+    void a_folder_with_journals_has_their_columns_after_cold_and_resumes_and_compares() throws Exception {
         String keys = "loss: 0.1\ncrash: p1@8ms..20ms\n";
         run(keys + "journal: [none, 1ms]\nrepetitions: 2", "resumed");
         run(keys + "journal: [none, 1ms]\nrepetitions: 3", "resumed");
@@ -88,9 +88,9 @@ class RecoveryStudyTest {
         List<String> rows = Files.readAllLines(folder.resolve("resumed/runs.csv"));
         List<String> without = Files.readAllLines(folder.resolve("without/runs.csv"));
         assertThat(rows).isEqualTo(Files.readAllLines(folder.resolve("whole/runs.csv")));
-        assertThat(rows.get(0)).isEqualTo(without.get(0) + ",journal,suspect_after");
-        assertThat(rows.get(1)).isEqualTo(without.get(1) + ",none,never");
-        assertThat(rows.get(6)).endsWith(",1ms,never");
+        assertThat(rows.get(0)).isEqualTo(without.get(0).replace(",cold,", ",cold,journal,suspect_after,"));
+        assertThat(rows.get(1).replace(",0,none,never,", ",0,")).isEqualTo(without.get(1));
+        assertThat(rows.get(6)).contains(",1ms,never,");
         Comparison comparison = Comparison.of(folder.resolve("without"), folder.resolve("whole"), Set.of());
         assertThat(comparison.settings())
                 .extracting(one -> one.setting().get(Key.JOURNAL))

@@ -1,0 +1,196 @@
+package dev.earshot.cli.experiment;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.ProgressBar;
+import dev.earshot.cli.options.ClassPathOption;
+import dev.earshot.cli.options.OptionValues;
+import dev.earshot.cli.options.Question;
+import dev.earshot.cli.options.SettingOptions;
+import dev.earshot.cli.report.Answer;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.experiment.Design;
+import dev.earshot.runtime.experiment.Experiment;
+import dev.earshot.runtime.experiment.Key;
+import dev.earshot.runtime.experiment.SettingLine;
+import dev.earshot.runtime.experiment.tune.Range;
+import dev.earshot.runtime.experiment.tune.Tuner;
+import dev.earshot.runtime.statistics.Statistic;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Searches for the best value of one number in an experiment. */
+@NullMarked
+@picocli.CommandLine.Command(
+        name = "tune",
+        description = {
+            "Search a range of timeouts, or of another number, for the lowest latency, and confirm the winner on fresh seeds.",
+            "Exit code 1 if a run violates a claim, and 2 if no winner is confirmed."
+        })
+final class TuneCommand extends Question {
+    private static final int RUNS_PER_REPETITION = 20;
+
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The experiment, in YAML.")
+    @Nullable
+    Path file;
+
+    @Option(names = "--set", paramLabel = "KEY=VALUES", description = "Sets a key, as if it were in the file.")
+    List<String> settings = List.of();
+
+    @Option(
+            names = "--over",
+            paramLabel = "KEY=RANGE",
+            description = "What to search: timeout=10ms..1s, or 'timeout=backoff(5ms, factor 1.1..4, cap 1s)'"
+                    + " (default: from the least to the largest value on the file's x-axis).")
+    @Nullable
+    String over;
+
+    @Option(
+            names = "--goal",
+            paramLabel = "STATISTIC",
+            defaultValue = "mean",
+            description = "What to minimise: mean, or a quantile such as p99 (default: mean).")
+    String goal = "mean";
+
+    @Option(
+            names = "--within",
+            paramLabel = "PERCENT",
+            defaultValue = "5%",
+            converter = CompareCommand.Percent.class,
+            description = "How much slower than the winner is still as good (default: 5%).")
+    double within;
+
+    @Option(
+            names = "--runs",
+            paramLabel = "COUNT",
+            converter = OptionValues.Positive.class,
+            description = "The most runs of a search, from 200 on (default: 20 times the file's repetitions).")
+    @Nullable
+    Integer runs;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "COUNT",
+            converter = OptionValues.Positive.class,
+            description =
+                    "How many simulated runs at a time (default: one for each core). Results do not depend on it.")
+    @Nullable
+    Integer threads;
+
+    @Mixin
+    ClassPathOption classPath = new ClassPathOption();
+
+    /** The key that is searched. */
+    record Searched(Key key, Range range) {}
+
+    @Override
+    protected Answer answer(Console console) throws InterruptedException {
+        Statistic statistic = statistic();
+        List<SettingLine> entries = ExperimentInput.entries(console, file, settings);
+        Experiment whole = ExperimentInput.read(console, classPath, entries);
+        SettingOptions.noteFilesRead(console, whole);
+        Searched searched = over == null ? ofFile(whole) : ofOption(over);
+        int budget = budget(whole);
+        Map<Key, List<String>> others = new LinkedHashMap<>(whole.axes());
+        others.entrySet()
+                .removeIf(axis ->
+                        axis.getKey() == searched.key() || axis.getValue().size() == 1);
+        List<Map<Key, String>> grid = Experiment.grid(others);
+        TuneAnswer answer = new TuneAnswer(searched.key(), searched.range(), statistic, within);
+        AtomicLong done = new AtomicLong();
+        try (ProgressBar bar = new ProgressBar(console, "runs", 1)) {
+            for (Map<Key, String> fixed : grid) {
+                Tuner.Study study = study(console, entries, fixed, searched.key());
+                // a wrong range is reported for its ends, and not for each of its points
+                study.of(
+                        Stream.of(searched.range().low(), searched.range().high())
+                                .map(searched.range()::text)
+                                .toList(),
+                        1,
+                        0);
+                Tuner.Result result = new Tuner(
+                                study,
+                                searched.range(),
+                                statistic,
+                                within,
+                                threads == null ? Runtime.getRuntime().availableProcessors() : threads,
+                                () -> bar.at(done.incrementAndGet(), (long) budget * grid.size(), "runs"))
+                        .search(budget, whole.seed());
+                answer.add(
+                        fixed,
+                        result,
+                        ExperimentCommand.kept(classPath, console, result.last().summary()));
+                if (result.last().summary().broken().isPresent()) {
+                    break;
+                }
+            }
+        } catch (RefusedException e) {
+            throw new InputException(e.getMessage(), e);
+        }
+        return answer.answer();
+    }
+
+    private Tuner.Study study(Console console, List<SettingLine> entries, Map<Key, String> fixed, Key key) {
+        return (values, repetitions, seed) -> {
+            List<SettingLine> lines = new ArrayList<>(entries);
+            lines.removeIf(line -> List.of("until", "x", "rows").contains(line.key()));
+            fixed.forEach((other, value) -> lines.add(SettingLine.of("", other.word(), List.of(value))));
+            lines.add(SettingLine.of("", Key.RANDOM_NUMBERS.word(), List.of(Design.SHARED)));
+            lines.add(SettingLine.of("--over", key.word(), values));
+            lines.add(SettingLine.of("--runs", "repetitions", List.of("" + repetitions)));
+            lines.add(SettingLine.of("", "seed", List.of("" + seed)));
+            return ExperimentInput.read(console, classPath, lines);
+        };
+    }
+
+    private int budget(Experiment experiment) {
+        if (runs == null) {
+            return (int) Math.max(
+                    Tuner.FEWEST_RUNS,
+                    Math.min(Integer.MAX_VALUE, (long) RUNS_PER_REPETITION * experiment.repetitions()));
+        }
+        if (runs < Tuner.FEWEST_RUNS) {
+            throw new InputException("--runs " + runs + " is too few for a search; give at least " + Tuner.FEWEST_RUNS);
+        }
+        return runs;
+    }
+
+    private Statistic statistic() {
+        try {
+            return Statistic.of(goal);
+        } catch (IllegalArgumentException e) {
+            throw new InputException("--goal " + e.getMessage(), e);
+        }
+    }
+
+    private static Searched ofFile(Experiment experiment) {
+        List<String> values = experiment.axes().getOrDefault(experiment.x(), List.of());
+        return new Searched(
+                experiment.x(),
+                Range.spanning(values)
+                        .orElseThrow(() -> new InputException(experiment.x().word() + " is " + values
+                                + ", which spans no range; name one, as in --over timeout=10ms..1s")));
+    }
+
+    private static Searched ofOption(String text) {
+        String[] parts = text.split("=", 2);
+        if (parts.length < 2) {
+            throw new InputException("--over " + text + " is not KEY=RANGE, as in --over timeout=10ms..1s");
+        }
+        try {
+            return new Searched(new CompareCommand.AnyKey().convert(parts[0].strip()), Range.of(parts[1].strip()));
+        } catch (IllegalArgumentException | picocli.CommandLine.TypeConversionException e) {
+            throw new InputException("--over " + text + ": " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.earshot.runtime.experiment;
+
+import dev.earshot.runtime.notation.NamedValues;
+import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the runs of a setting are drawn and measured.
+ *
+ * @param warmInstances how many instances of each run are its warm-up
+ * @param warmNanos instances proposed before this time are the warm-up
+ * @param paired whether settings share their random numbers
+ */
+@NullMarked
+public record Design(int warmInstances, long warmNanos, boolean paired) {
+    /** The value of {@link Key#RANDOM_NUMBERS} that pairs runs. */
+    public static final String SHARED = "shared";
+
+    static final Design PLAIN = new Design(0, 0, false);
+
+    /** Reads a warm-up. The instances and the limit are null if they are wrong themselves. */
+    static Design of(String warmUp, boolean paired, @Nullable Integer instances, @Nullable Duration limit) {
+        if (warmUp.equals("none")) {
+            return new Design(0, 0, paired);
+        }
+        if (warmUp.matches("-?[0-9]+")) {
+            int count = NamedValues.count(warmUp, 0);
+            if (instances != null && count >= instances) {
+                throw new IllegalArgumentException("that leaves nothing to measure, since instances is " + instances);
+            }
+            return new Design(count, 0, paired);
+        }
+        Duration time = NamedValues.plain(warmUp);
+        if (limit != null && time.compareTo(limit) >= 0) {
+            throw new IllegalArgumentException("that leaves nothing to measure before the limit");
+        }
+        return new Design(0, time.toNanos(), paired);
+    }
+
+    /** Whether the instance with this number, counted from 1, and this time of proposal belongs to the warm-up. */
+    public boolean isWarmUp(long number, long proposed) {
+        return number <= warmInstances || proposed < warmNanos;
+    }
+}

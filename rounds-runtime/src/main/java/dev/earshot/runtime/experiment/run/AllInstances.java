@@ -1,0 +1,75 @@
+package dev.earshot.runtime.experiment.run;
+
+import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.statistics.Latencies;
+import dev.earshot.runtime.statistics.Pool;
+import dev.earshot.runtime.statistics.Ratio;
+import dev.earshot.runtime.statistics.Tally;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The latencies and the throughput of some runs together. A run of 0.4.0 or before has no histogram. It still gives its
+ * throughput, and its latency if it had one instance.
+ */
+@NullMarked
+public final class AllInstances {
+    private final List<Pool.Part> parts = new ArrayList<>();
+    private final Ratio throughput = new Ratio();
+    private boolean lacksHistograms;
+
+    /** Of no runs. */
+    public AllInstances() {}
+
+    /** Of these runs of a setting. */
+    public static AllInstances of(Setting setting, List<Run> runs) {
+        AllInstances all = new AllInstances();
+        runs.forEach(run ->
+                all.add(run, setting.parameters().instances(), setting.limit().toNanos()));
+        return all;
+    }
+
+    /** Adds a run that was to have this many instances within this many nanoseconds. */
+    public void add(Run run, long instances, long limit) {
+        Measurements measured = run.measured();
+        if (measured.histogram().isPresent()) {
+            Latencies latencies = measured.histogram().get();
+            parts.add(new Pool.Part(run.seed(), latencies));
+            throughput.add(run.seed(), (double) latencies.decided(), measured.get(Metric.MEASURED) / 1e9);
+            return;
+        }
+        double decided = measured.get(Metric.DECIDED);
+        double rate = measured.get(Metric.THROUGHPUT);
+        if (!Double.isNaN(rate)) {
+            throughput.add(run.seed(), decided, rate > 0 ? decided / rate : limit / 1e9);
+        }
+        if (instances > 1) {
+            lacksHistograms = true;
+            return;
+        }
+        Tally one = new Tally();
+        if (decided > 0) {
+            one.add(measured.get(Metric.LATENCY));
+        } else {
+            one.addUndecided(1, limit);
+        }
+        parts.add(new Pool.Part(run.seed(), one.latencies()));
+    }
+
+    /** Whether some run kept only the median of its instances. */
+    public boolean lacksHistograms() {
+        return lacksHistograms;
+    }
+
+    /** The latencies; empty if histograms are lacking, or the warm-up took all instances. */
+    public Optional<Pool> pool() {
+        return lacksHistograms ? Optional.empty() : Pool.of(parts);
+    }
+
+    /** All decisions over all the time, per second. */
+    public Ratio throughput() {
+        return throughput;
+    }
+}
