@@ -3,6 +3,10 @@ package dev.earshot.specs.diagram;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.StateFields;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.values.Container;
+import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.ValueNames;
 import java.io.Serializable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -57,6 +61,9 @@ final class Values {
             map.values().forEach(each -> all.add(text(each, depth + 1)));
             return all.toString();
         }
+        if (Container.isOne(value) || value.getClass().isArray()) {
+            return ValueNames.byParts(value, ",", part -> text(part, depth + 1));
+        }
         return PARTS.get(value.getClass())
                 .map(parts -> record(value, parts, depth))
                 .orElseGet(() -> StateFields.show(value));
@@ -110,7 +117,9 @@ final class Values {
             Object value = now.get(i);
             boolean unset = value == null
                     || (value instanceof Boolean flag && !flag)
-                    || (value instanceof Optional<?> it && it.isEmpty());
+                    || (value instanceof Optional<?> it && it.isEmpty())
+                    || ((Container.isOne(value) || Kind.of(value.getClass()) == Kind.OPTIONAL_NUMBER)
+                            && Parts.of(value).length == 0);
             if (before == null ? !unset : differ(before.get(i), value)) {
                 changed.add(i);
             }

@@ -6,6 +6,11 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Comparators;
+import dev.earshot.specs.values.Container;
+import dev.earshot.specs.values.Parts;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +23,14 @@ final class Decoding {
     private final Expect expect;
     private final int n;
 
+    private final Comparators comparators;
+
     Decoding(Expect expect, int n) {
+        this(expect, n, Comparators.STANDARD);
+    }
+
+    Decoding(Expect expect, int n, Comparators comparators) {
+        this.comparators = comparators;
         this.expect = expect;
         this.n = n;
     }
@@ -26,7 +38,9 @@ final class Decoding {
     /** The value of the type that the expression denotes. */
     Object value(Json json, ValueType type) {
         if (isNone(json, type)) {
-            return type.kind() == Kind.OPTIONAL ? Optional.empty() : null;
+            return type.kind() == Kind.OPTIONAL || type.kind() == Kind.OPTIONAL_NUMBER
+                    ? Parts.make(type, new Object[0])
+                    : null;
         }
         return switch (type.kind()) {
             case BOOLEAN -> expect.bool(json, "a truth value");
@@ -46,10 +60,12 @@ final class Decoding {
                 Optional.of(Optional.ofNullable(value(tagged(json, "Some"), type.content()))
                         .orElseThrow(() -> expect.failed(json, "an option holds None, which is no value")));
             case PID_MAP -> map(json, type.content());
-            case RECORD -> record(json, type);
+            case OPTIONAL_NUMBER -> Parts.make(type, new Object[] {value(tagged(json, "Some"), type.content())});
+            case LIST, SET, MAP, COLLECTION, ARRAY -> container(json, type);
+            case RECORD, OBJECT -> record(json, type);
             case SEALED -> alternative(json, type);
             case VARIABLE -> ofKind(json);
-            case VOID, OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, LIST, MAP, OTHER -> {
+            case VOID, OTHER -> {
                 if (type.raw() != Object.class && type.raw() != Comparable.class) {
                     throw unreadable(json, type);
                 }
@@ -89,6 +105,40 @@ final class Decoding {
         return expect.member((Json.Record) json, "value");
     }
 
+    private Object container(Json json, ValueType type) {
+        Json form = json instanceof Json.Record record ? record.members().get("#form") : null;
+        Json plain = form == null ? json : expect.member((Json.Record) json, "value");
+        boolean isSet = type.kind() == Kind.SET || type.kind() == Kind.COLLECTION && plain instanceof Json.Record;
+        List<Json> items = type.kind() == Kind.MAP
+                ? keysAndValues(plain)
+                : expect.array(isSet ? expect.member(expect.object(plain, "a set"), "#set") : plain, "the elements");
+        Object[] parts = new Object[items.size()];
+        Arrays.setAll(parts, i -> value(items.get(i), Parts.type(type, i)));
+        try {
+            if (type.kind() == Kind.ARRAY) {
+                return Parts.make(type, parts);
+            }
+            Container container = form == null
+                    ? Container.defaultOf(type, isSet)
+                    : Container.named(expect.string(form, "a kind of collection"), comparators);
+            return container.makeExactly(type, parts);
+        } catch (IllegalArgumentException e) {
+            throw expect.failed(json, e.getMessage());
+        }
+    }
+
+    private List<Json> keysAndValues(Json map) {
+        List<Json> all = new ArrayList<>();
+        for (Json entry : expect.array(expect.member(expect.object(map, "a map"), "#map"), "the entries")) {
+            List<Json> pair = expect.array(entry, "a key with its value");
+            if (pair.size() != 2) {
+                throw expect.failed(entry, "an array of " + pair.size() + " where a key with its value was expected");
+            }
+            all.addAll(pair);
+        }
+        return all;
+    }
+
     private Object map(Json json, ValueType content) {
         Map<Pid, Json> entries = expect.map(json, n);
         expect.allOf(json, entries, n);
@@ -124,6 +174,9 @@ final class Decoding {
         Object[] parts = type.components().stream()
                 .map(each -> value(expect.member(object, each.name()), each.type()))
                 .toArray();
+        if (type.kind() == Kind.OBJECT) {
+            return Parts.make(type, parts);
+        }
         RecordClass records = RecordClass.of(type.raw());
         try {
             // a constructor may normalise; one that changes its own results would not give back what was written

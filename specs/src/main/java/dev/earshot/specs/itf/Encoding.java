@@ -3,9 +3,12 @@ package dev.earshot.specs.itf;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.values.Comparators;
+import dev.earshot.specs.values.Container;
+import dev.earshot.specs.values.Parts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +22,30 @@ import java.util.stream.Stream;
 
 /** The values of states as ITF expressions. */
 final class Encoding {
-    private Encoding() {}
+    private static final Encoding PLAIN = new Encoding(false, null);
+    /** As versions 1 to 3 have it, with collections and objects as text. */
+    static final Encoding OPAQUE = new Encoding(true, null);
+
+    private final boolean opaque;
+    /** Null unless collections say how they are implemented. */
+    private final Comparators comparators;
+
+    private Encoding(boolean opaque, Comparators comparators) {
+        this.opaque = opaque;
+        this.comparators = comparators;
+    }
+
+    /** For values that a replay must rebuild. */
+    static Encoding exact(Protocol<?> protocol) {
+        return new Encoding(
+                false, Comparators.of(protocol::make, protocol.fields().fields()));
+    }
+
+    /** Whether versions 1 to 3 have no notation for this kind of value. */
+    static boolean isNew(Object value) {
+        return Parts.isComposite(value)
+                && !(value instanceof Record || value instanceof Optional<?> || value instanceof PidMap<?>);
+    }
 
     /**
      * The value as an expression: integers as {@code #bigint}, processes, enum constants and text as strings, records
@@ -27,29 +53,63 @@ final class Encoding {
      * names.
      */
     static Json of(Object value) {
+        return PLAIN.value(value);
+    }
+
+    Json value(Object value) {
         if (value == null) {
             return none();
         }
+        if (opaque && isNew(value)) {
+            return Json.record("#unserializable", Json.text(String.valueOf(value)));
+        }
         return switch (Kind.of(value.getClass())) {
-            case OPTIONAL ->
-                ((Optional<?>) value).map(it -> tagged("Some", of(it))).orElseGet(Encoding::none);
+            case OPTIONAL, OPTIONAL_NUMBER ->
+                Stream.of(Parts.of(value))
+                        .map(it -> tagged("Some", value(it)))
+                        .findAny()
+                        .orElseGet(Encoding::none);
             case BOOLEAN -> new Json.Bool((Boolean) value, Json.At.NOWHERE);
             case BYTE, SHORT, INT, LONG, BIG_INTEGER -> Json.record("#bigint", Json.text(value.toString()));
             case ENUM -> Json.text(((Enum<?>) value).name());
             case STRING, CHAR, PID -> Json.text(value.toString());
             case PID_MAP -> map((PidMap<?>) value);
             case PID_SET -> set((PidSet) value);
-            case RECORD -> record(value);
-            default -> Json.record("#unserializable", Json.text(StateFields.show(value)));
+            case RECORD, OBJECT -> record(value);
+            default ->
+                Parts.isComposite(value)
+                        ? container(value)
+                        : Json.record("#unserializable", Json.text(StateFields.show(value)));
         };
     }
 
-    private static Json map(PidMap<?> map) {
+    private Json container(Object value) {
+        List<Json> parts = Stream.of(Parts.of(value)).map(this::value).toList();
+        Json plain = Json.array(parts);
+        if (value instanceof Map<?, ?> map) {
+            plain = Json.record(
+                    "#map",
+                    Json.array(IntStream.range(0, map.size())
+                            .mapToObj(i -> Json.array(parts.subList(2 * i, 2 * i + 2)))
+                            .toList()));
+        } else if (value instanceof Set<?>) {
+            plain = Json.record("#set", plain);
+        }
+        if (comparators == null
+                || value.getClass().isArray()
+                || Container.of(value).isUsual()) {
+            return plain;
+        }
+        return Json.record(
+                new TreeMap<>(Map.of("#form", Json.text(Container.of(value).name(comparators)), "value", plain)));
+    }
+
+    private Json map(PidMap<?> map) {
         return Json.record(
                 "#map",
                 Json.array(IntStream.range(0, map.values().size())
                         .mapToObj(Pid::of)
-                        .map(q -> Json.array(List.of(of(q), of(map.get(q)))))
+                        .map(q -> Json.array(List.of(of(q), value(map.get(q)))))
                         .toList()));
     }
 
@@ -70,11 +130,11 @@ final class Encoding {
         return Json.record("#set", Json.array(members));
     }
 
-    private static Json record(Object record) {
-        RecordClass type = RecordClass.of(record.getClass());
+    private Json record(Object record) {
+        Object[] parts = Parts.of(record);
         Map<String, Json> members = new LinkedHashMap<>();
-        for (int i = 0; i < type.size(); i++) {
-            members.put(type.name(i), of(type.get(record, i)));
+        for (int i = 0; i < parts.length; i++) {
+            members.put(Parts.name(record.getClass(), i), value(parts[i]));
         }
         Json plain = Json.record(members);
         return isTagged(record.getClass()) ? tagged(record.getClass().getSimpleName(), plain) : plain;
@@ -82,7 +142,8 @@ final class Encoding {
 
     /** Whether records of the class are tagged with its name, as the alternatives of a sealed type are. */
     static boolean isTagged(Class<?> record) {
-        return Stream.of(record.getInterfaces()).anyMatch(Class::isSealed);
+        return record.getSuperclass().isSealed()
+                || Stream.of(record.getInterfaces()).anyMatch(Class::isSealed);
     }
 
     /** The expression as text, the same for equal values however they were written. */
@@ -95,9 +156,15 @@ final class Encoding {
         return readable(Json.parse("a value", canonical));
     }
 
+    private static String items(Json it) {
+        return it instanceof Json.Array array
+                ? array.items().stream().map(Encoding::readable).collect(Collectors.joining(","))
+                : readable(it);
+    }
+
     private static String readable(Json it) {
-        if (it instanceof Json.Array array) {
-            return array.items().stream().map(Encoding::readable).collect(Collectors.joining(","));
+        if (it instanceof Json.Array) {
+            return "[" + items(it) + "]";
         }
         if (!(it instanceof Json.Record record)) {
             return it instanceof Json.Text text ? text.value() : it.compact();
@@ -115,10 +182,10 @@ final class Encoding {
             Json content = members.values().iterator().next();
             if (members.containsKey("#map") && content instanceof Json.Array pairs) {
                 return pairs.items().stream()
-                        .map(pair -> readable(pair).replaceFirst(",", "="))
+                        .map(pair -> items(pair).replaceFirst(",", "="))
                         .collect(Collectors.joining(", ", "[", "]"));
             }
-            return members.containsKey("#set") ? "{" + readable(content) + "}" : readable(content);
+            return members.containsKey("#set") ? "{" + items(content) + "}" : items(content);
         }
         return members.entrySet().stream()
                 .map(member -> member.getKey() + "=" + readable(member.getValue()))

@@ -10,6 +10,7 @@ import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Comparators;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -64,11 +65,11 @@ public final class ItfFile {
         Json.Record replay = expect.object(expect.member(meta, "earshot"), "what a replay needs");
         Json version = expect.member(replay, "version");
         int written = expect.integer(version, "a version", 0, Integer.MAX_VALUE);
-        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_TAGS) {
+        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_COLLECTIONS) {
             throw expect.failed(
                     version,
                     "version " + version.kind() + " of the format is unknown; this Earshot reads versions "
-                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_TAGS);
+                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_COLLECTIONS);
         }
         this.untyped = written == ItfWriter.VERSION && !meta.members().containsKey("varTypes");
         this.protocol = expect.string(expect.member(replay, "protocol"), "the name of a class");
@@ -99,7 +100,9 @@ public final class ItfFile {
                 inputs.size(),
                 first,
                 variables(expect.member(file, "vars")),
-                written == ItfWriter.VERSION_WITH_TAGS ? VarTypes::withoutTags : UnaryOperator.identity());
+                written == ItfWriter.VERSION_WITH_TAGS || replay.members().containsKey("tagged")
+                        ? VarTypes::withoutTags
+                        : UnaryOperator.identity());
         expect.array(expect.member(file, "states"), "the states");
         if (JsonReader.read(name, text.open(), json -> json.each("states", states::add)) == 0) {
             throw expect.failed(
@@ -234,12 +237,16 @@ public final class ItfFile {
                 : Optional.empty();
     }
 
+    private Decoding decoding(Protocol<?> algorithm) {
+        return new Decoding(
+                expect, n(), Comparators.of(algorithm::make, algorithm.fields().fields()));
+    }
+
     private Object input(Json json, Protocol<?> algorithm) {
         Inputs inputs = algorithm.inputs();
         return inputs.isReadable()
                 ? inputs.parse(expect.inputText(json))
-                : new Decoding(expect, n())
-                        .value(json, Scope.of(algorithm.type()).input());
+                : decoding(algorithm).value(json, Scope.of(algorithm.type()).input());
     }
 
     /** The heard-of sets of the rounds with the messages that arrived altered, which are of the rounds' types. */
@@ -249,7 +256,7 @@ public final class ItfFile {
             return rounds;
         }
         Scope scope = Scope.of(algorithm.type());
-        Decoding decoding = new Decoding(expect, n());
+        Decoding decoding = decoding(algorithm);
         List<HeardOfSets> sets = new ArrayList<>(rounds);
         for (Json json : altered) {
             Json.Record one = expect.object(json, "an altered message");
@@ -283,7 +290,7 @@ public final class ItfFile {
 
     /** The values of state fields, by process and field. */
     private List<List<Object>> processes(Json.Record state, Protocol<?> algorithm) {
-        Decoding decoding = new Decoding(expect, n());
+        Decoding decoding = decoding(algorithm);
         Scope scope = Scope.of(algorithm.type());
         List<String> names = ItfWriter.variables(algorithm.fields().names());
         List<List<Object>> processes = new ArrayList<>();

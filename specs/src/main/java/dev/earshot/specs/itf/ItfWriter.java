@@ -9,6 +9,7 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.values.Parts;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Writes schedules and traces as ITF files, which Apalache, Quint and their viewers read.
@@ -43,6 +45,9 @@ public final class ItfWriter {
 
     /** The version for runs with the tags of {@link #writeTagged}. They may have altered messages too. */
     public static final int VERSION_WITH_TAGS = 3;
+
+    /** The version for runs with collections, arrays, helper objects or optional numbers. */
+    static final int VERSION_WITH_COLLECTIONS = 4;
 
     static final List<String> RESERVED = List.of("round", "phase", "ho");
 
@@ -88,7 +93,9 @@ public final class ItfWriter {
         List<String> variables = variables(fields);
         Map<String, Json> file = new LinkedHashMap<>();
         List<VarTypes.Field> types = fields.isEmpty() ? List.of() : types(protocol, schedule, states, tagged);
-        file.put("#meta", meta(protocol, schedule, violation, variables, types, tagged));
+        file.put(
+                "#meta",
+                meta(protocol, schedule, violation, variables, types, tagged, hasCollections(schedule, states)));
         file.put("vars", Json.array(variables.stream().map(Json::text).toList()));
         int first = schedule.start().map(Moment::round).orElse(0);
         int count = states.isEmpty() ? schedule.rounds().size() + 1 : states.size();
@@ -102,12 +109,24 @@ public final class ItfWriter {
                 state.putAll(fields(
                         variables,
                         states.get(i),
-                        (field, json) -> types.get(field).tagging().apply(json)));
+                        (field, value) -> types.get(field).tagging().apply(Encoding.of(value))));
             }
             return Json.record(state);
         };
         file.put("states", Json.lazyArray(count, written));
         return Json.record(file).indented(3) + "\n";
+    }
+
+    private static boolean hasCollections(Schedule schedule, List<List<List<Object>>> states) {
+        Stream<List<List<Object>>> start =
+                schedule.start().stream().flatMap(moment -> Stream.of(moment.initial(), moment.now()));
+        Stream<Object> fields =
+                Stream.concat(start, states.stream()).flatMap(List::stream).flatMap(List::stream);
+        Stream<Object> messages = schedule.rounds().stream()
+                .flatMap(round -> round.altered().stream())
+                .map(HeardOfSets.Altered::message);
+        return Stream.concat(Stream.concat(schedule.inputs().stream(), messages), fields)
+                .anyMatch(value -> Parts.any(value, Encoding::isNew));
     }
 
     private static List<VarTypes.Field> types(
@@ -153,7 +172,7 @@ public final class ItfWriter {
 
     /** The state fields as maps from processes. */
     private static Map<String, Json> fields(
-            List<String> variables, List<List<Object>> processes, BiFunction<Integer, Json, Json> tagging) {
+            List<String> variables, List<List<Object>> processes, BiFunction<Integer, Object, Json> encoding) {
         Map<String, Json> maps = new LinkedHashMap<>();
         for (int field = RESERVED.size(); field < variables.size(); field++) {
             int index = field - RESERVED.size();
@@ -161,8 +180,7 @@ public final class ItfWriter {
                     variables.get(field),
                     map(
                             processes.size(),
-                            p -> tagging.apply(
-                                    index, Encoding.of(processes.get(p).get(index)))));
+                            p -> encoding.apply(index, processes.get(p).get(index))));
         }
         return maps;
     }
@@ -189,23 +207,28 @@ public final class ItfWriter {
             Optional<Violation> violation,
             List<String> variables,
             List<VarTypes.Field> types,
-            boolean tagged) {
+            boolean tagged,
+            boolean collections) {
+        Encoding exact = Encoding.exact(protocol);
         List<Json> unions = IntStream.range(0, types.size())
                 .filter(field -> types.get(field).needsTags())
                 .mapToObj(field -> Json.text(variables.get(RESERVED.size() + field)))
                 .toList();
         boolean tags = tagged && !unions.isEmpty();
         Map<String, Json> replay = new LinkedHashMap<>();
-        List<Json> altered = altered(schedule);
-        replay.put(
-                "version", Json.number(tags ? VERSION_WITH_TAGS : altered.isEmpty() ? VERSION : VERSION_WITH_ALTERED));
+        List<Json> altered = altered(schedule, exact);
+        int version = tags ? VERSION_WITH_TAGS : altered.isEmpty() ? VERSION : VERSION_WITH_ALTERED;
+        replay.put("version", Json.number(collections ? VERSION_WITH_COLLECTIONS : version));
+        if (collections && tags) {
+            replay.put("tagged", Encoding.of(true));
+        }
         replay.put("protocol", Json.text(schedule.protocol()));
         Map<String, Json> parameters = new LinkedHashMap<>();
         schedule.parameters().forEach((name, value) -> parameters.put(name, Json.number(value)));
         replay.put("parameters", Json.record(parameters));
         replay.put(
                 "inputs",
-                Json.array(schedule.inputs().stream().map(Encoding::of).toList()));
+                Json.array(schedule.inputs().stream().map(exact::value).toList()));
         replay.put(
                 "coordinators",
                 Json.array(schedule.coordinators().stream().map(Encoding::of).toList()));
@@ -215,7 +238,7 @@ public final class ItfWriter {
         if (!altered.isEmpty()) {
             replay.put("altered", Json.array(altered));
         }
-        schedule.start().ifPresent(moment -> replay.put("start", start(protocol, moment)));
+        schedule.start().ifPresent(moment -> replay.put("start", start(protocol, moment, exact)));
         violation.ifPresent(broken -> replay.put("violation", violation(broken)));
         Map<String, Json> meta = new LinkedHashMap<>();
         meta.put("format", Json.text("ITF"));
@@ -232,18 +255,18 @@ public final class ItfWriter {
         return Json.record(meta);
     }
 
-    private static Json start(Protocol<?> protocol, Moment moment) {
+    private static Json start(Protocol<?> protocol, Moment moment, Encoding exact) {
         List<String> variables = variables(protocol.fields().names());
         Map<String, Json> members = new LinkedHashMap<>();
         members.put("round", Json.number(moment.round()));
         members.put("alive", Encoding.set(moment.alive()));
-        members.put("initial", Json.record(fields(variables, moment.initial(), (field, json) -> json)));
-        members.put("now", Json.record(fields(variables, moment.now(), (field, json) -> json)));
+        members.put("initial", Json.record(fields(variables, moment.initial(), (field, value) -> exact.value(value))));
+        members.put("now", Json.record(fields(variables, moment.now(), (field, value) -> exact.value(value))));
         return Json.record(members);
     }
 
     /** The messages that arrive altered, with their rounds. */
-    private static List<Json> altered(Schedule schedule) {
+    private static List<Json> altered(Schedule schedule, Encoding exact) {
         List<Json> messages = new ArrayList<>();
         int first = schedule.start().map(Moment::round).orElse(0);
         for (int r = 0; r < schedule.rounds().size(); r++) {
@@ -252,7 +275,7 @@ public final class ItfWriter {
                 members.put("round", Json.number(first + r));
                 members.put("receiver", Encoding.of(one.receiver()));
                 members.put("sender", Encoding.of(one.sender()));
-                members.put("message", Encoding.of(one.message()));
+                members.put("message", exact.value(one.message()));
                 messages.add(Json.record(members));
             }
         }

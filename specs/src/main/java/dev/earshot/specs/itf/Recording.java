@@ -44,9 +44,9 @@ public record Recording(
             for (int p = 0; p < schedule.n(); p++) {
                 for (int field = 0; field < fields.size(); field++) {
                     String recorded = states.get(i).get(p).get(field);
-                    String now = Encoding.canonical(
-                            Encoding.of(executed.states().get(i).get(p).get(field)));
-                    if (!recorded.equals(now)) {
+                    Object value = executed.states().get(i).get(p).get(field);
+                    String now = Encoding.canonical(Encoding.of(value));
+                    if (!recorded.equals(now) && !recorded.equals(Encoding.canonical(Encoding.OPAQUE.value(value)))) {
                         boolean lookAlike = Encoding.readable(now).equals(Encoding.readable(recorded));
                         UnaryOperator<String> shown = lookAlike ? UnaryOperator.identity() : Encoding::readable;
                         return Optional.of((i == 0 ? "initially " : "after round " + i + " ") + fields.get(field)

@@ -1,12 +1,18 @@
 package dev.earshot.specs.itf;
 
 import dev.earshot.specs.PidMap;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Container;
+import dev.earshot.specs.values.Parts;
 import java.lang.reflect.TypeVariable;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -77,7 +83,9 @@ final class VarTypes {
         List<Object> present =
                 values.stream().filter(Objects::nonNull).map(Object.class::cast).toList();
         Type type = nonNull(declared, present);
-        if (present.size() == values.size() || declared.kind() == Kind.OPTIONAL) {
+        if (present.size() == values.size()
+                || declared.kind() == Kind.OPTIONAL
+                || declared.kind() == Kind.OPTIONAL_NUMBER) {
             return type;
         }
         if (!present.isEmpty()) {
@@ -100,12 +108,15 @@ final class VarTypes {
             case CHAR, STRING, PID, ENUM -> new Type("Str");
             case PID_SET -> new Type("Set(Str)");
             case VOID -> new Type("UNIT");
-            case OPTIONAL -> option(of(type.content(), parts(values, it -> ((Optional<?>) it).stream())));
-            case PID_MAP -> map(of(type.content(), parts(values, it -> ((PidMap<?>) it).values().stream())));
-            case RECORD -> union(List.of(type), values);
+            case OPTIONAL, OPTIONAL_NUMBER ->
+                option(of(type.content(), parts(values, it -> Arrays.stream(Parts.of(it)))));
+            case PID_MAP ->
+                map(new Type("Str"), of(type.content(), parts(values, it -> ((PidMap<?>) it).values().stream())));
+            case LIST, SET, MAP, COLLECTION, ARRAY -> container(type, values);
+            case RECORD, OBJECT -> union(List.of(type), values);
             case SEALED -> union(type.alternatives(), values);
             case VARIABLE -> union(classes(type.variable(), values), values);
-            case OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, LIST, MAP, OTHER -> union(classes(values), values);
+            case OTHER -> union(classes(values), values);
         };
     }
 
@@ -119,7 +130,8 @@ final class VarTypes {
             return seen.getOrDefault(variable, List.of(ValueType.of(Integer.class)));
         }
         List<ValueType> classes = classes(values);
-        if (!(variable.getGenericDeclaration() instanceof Class<?> owner && owner.isRecord())) {
+        if (!(variable.getGenericDeclaration() instanceof Class<?> owner
+                && !RoundProcess.class.isAssignableFrom(owner))) {
             seen.putIfAbsent(variable, classes);
         }
         return classes;
@@ -127,7 +139,8 @@ final class VarTypes {
 
     private static List<ValueType> classes(List<Object> values) {
         return values.stream()
-                .<Class<?>>map(Object::getClass)
+                .<Class<?>>map(it ->
+                        !Container.isOne(it) ? it.getClass() : it instanceof Map<?, ?> ? Map.class : Collection.class)
                 .distinct()
                 .map(ValueType::of)
                 .toList();
@@ -139,12 +152,32 @@ final class VarTypes {
                 json -> tag(json).equals("Some") ? tagged("Some", content.tagging.apply(member(json, "value"))) : json);
     }
 
-    private static Type map(Type content) {
-        return new Type("Str -> " + content.text, json -> {
+    private Type container(ValueType type, List<Object> values) {
+        if (!values.stream().allMatch(Parts::isComposite)) {
+            return new Type("OPAQUE");
+        }
+        if (type.kind() == Kind.MAP) {
+            return map(
+                    of(type.content(), parts(values, it -> ((Map<?, ?>) it).keySet().stream())),
+                    of(type.arguments().get(1), parts(values, it -> ((Map<?, ?>) it).values().stream())));
+        }
+        Type element = of(type.content(), parts(values, it -> Arrays.stream(Parts.of(it))));
+        UnaryOperator<Json> each = json -> Json.array(
+                ((Json.Array) json).items().stream().map(element.tagging).toList());
+        boolean isSet = type.kind() == Kind.SET || values.stream().anyMatch(Set.class::isInstance);
+        return new Type(
+                (isSet ? "Set(" : "Seq(") + element.text + ")",
+                json -> json instanceof Json.Array
+                        ? each.apply(json)
+                        : Json.record("#set", each.apply(member(json, "#set"))));
+    }
+
+    private static Type map(Type key, Type content) {
+        return new Type((key.text.contains(" ") ? "(" + key.text + ")" : key.text) + " -> " + content.text, json -> {
             List<Json> pairs = new ArrayList<>();
             for (Json item : ((Json.Array) member(json, "#map")).items()) {
                 List<Json> pair = ((Json.Array) item).items();
-                pairs.add(Json.array(List.of(pair.get(0), content.tagging.apply(pair.get(1)))));
+                pairs.add(Json.array(List.of(key.tagging.apply(pair.get(0)), content.tagging.apply(pair.get(1)))));
             }
             return Json.record("#map", Json.array(pairs));
         });
@@ -153,7 +186,8 @@ final class VarTypes {
     private Type union(List<ValueType> alternatives, List<Object> values) {
         Map<String, Type> options = new LinkedHashMap<>();
         for (ValueType alternative : alternatives) {
-            if (alternative.kind() == Kind.RECORD && isTagged(alternative)) {
+            if ((alternative.kind() == Kind.RECORD || alternative.kind() == Kind.OBJECT)
+                    && Encoding.isTagged(alternative.raw())) {
                 options.putIfAbsent(alternative.raw().getSimpleName(), record(alternative, values));
             }
         }
@@ -177,16 +211,12 @@ final class VarTypes {
 
     private Type untagged(ValueType type, List<Object> values) {
         return switch (type.kind()) {
-            case RECORD -> record(type, values);
+            case RECORD, OBJECT -> record(type, values);
             // these are written as #unserializable
-            case SEALED, OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, LIST, MAP, OTHER -> new Type("OPAQUE");
+            case SEALED, OTHER -> new Type("OPAQUE");
             default ->
                 nonNull(type, values.stream().filter(type.raw()::isInstance).toList());
         };
-    }
-
-    private static boolean isTagged(ValueType record) {
-        return Stream.of(record.raw().getInterfaces()).anyMatch(Class::isSealed);
     }
 
     private Type record(ValueType type, List<Object> values) {
@@ -194,17 +224,20 @@ final class VarTypes {
         if (own.isEmpty() && Place.of(type).recursion().isPresent()) {
             return new Type("UNIT");
         }
-        RecordClass record = RecordClass.of(type.raw());
+
         Map<String, Type> components = new LinkedHashMap<>();
         StringJoiner text = new StringJoiner(", ", "{ ", " }").setEmptyValue("{ }");
-        for (int i = 0; i < record.size(); i++) {
+        for (int i = 0; i < type.components().size(); i++) {
             List<@Nullable Object> parts = new ArrayList<>();
             for (Object value : own) {
-                parts.add(record.get(value, i));
+                parts.add(
+                        value instanceof Record
+                                ? RecordClass.of(type.raw()).get(value, i)
+                                : ObjectClass.of(type.raw()).parts(value)[i]);
             }
             Type component = of(type.components().get(i).type(), parts);
-            components.put(record.name(i), component);
-            text.add(record.name(i) + ": " + component.text);
+            components.put(Parts.name(type.raw(), i), component);
+            text.add(Parts.name(type.raw(), i) + ": " + component.text);
         }
         return new Type(text.toString(), json -> {
             if (!(json instanceof Json.Record given && given.members().keySet().equals(components.keySet()))) {

@@ -1,6 +1,7 @@
 package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.ConstantPool;
 import java.io.IOException;
@@ -87,6 +88,21 @@ public final class CodeIdentity {
         return KNOWN.get(type).classes().stream()
                 .filter(each -> isBeside(type, each))
                 .toList();
+    }
+
+    /**
+     * The author's classes, for Earshot's other modules.
+     *
+     * @hidden
+     */
+    @Internal
+    public static final class Used {
+        private Used() {}
+
+        /** The class and the author's classes that it uses. */
+        public static List<Class<?>> by(Class<?> type) {
+            return classes(type);
+        }
     }
 
     /** Whether a class belongs to the same author as this one, and not to the JDK or another library. */

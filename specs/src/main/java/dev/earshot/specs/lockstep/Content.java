@@ -453,7 +453,7 @@ public final class Content {
             return changing(type, "is a " + c.getName() + ", which is not known to be immutable");
         }
         if (Kind.of(type) == Kind.OBJECT && ObjectClass.of(type).canChange()) {
-            return changing(type, "refers to a process");
+            return changing(type, "belongs to one process");
         }
         return new Shape(fields, null, !isEnum && comparesIdentity(type));
     }

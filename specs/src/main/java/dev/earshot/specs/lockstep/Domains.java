@@ -5,10 +5,14 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Copier;
+import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.SmallContainers;
 import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -195,7 +199,8 @@ public final class Domains {
                 };
             case PID_SET ->
                 (value, choice) -> PidMap.of(n, q -> choice.applyAsInt(2) == 1).where(member -> member);
-            case RECORD -> (value, choice) -> replaced(value, parts, choice);
+            case LIST, SET, MAP, COLLECTION, ARRAY -> (value, choice) -> replacedElements(value, place, parts, choice);
+            case RECORD, OBJECT -> (value, choice) -> replaced(value, parts, choice);
             case SEALED -> {
                 List<ValueType> permitted = type.permitted();
                 yield (value, choice) -> {
@@ -210,19 +215,33 @@ public final class Domains {
         };
     }
 
+    /** A map keeps its keys. */
+    private Object replacedElements(Object container, Place place, List<Leaves> leaves, IntUnaryOperator choice) {
+        Object[] parts = Parts.of(container);
+        int last = leaves.size() - 1;
+        for (int i = last; i < parts.length; i += leaves.size()) {
+            if (parts[i] == null && !listed.containsKey(Parts.type(place.type(), i))) {
+                throw new ProtocolException(
+                        owner + " to be altered, and a " + place.type() + " holds null in one; send an Optional");
+            }
+            parts[i] = leaves.get(last).replaced(parts[i], choice);
+        }
+        return Parts.like(container, parts);
+    }
+
     private Object replaced(Object record, List<Leaves> components, IntUnaryOperator choice) {
-        RecordClass type = RecordClass.of(record.getClass());
-        Object[] parts = type.parts(record);
+        Object[] parts = Parts.of(record);
         for (int i = 0; i < parts.length; i++) {
             if (parts[i] == null) {
-                throw new ProtocolException(owner + " to be altered, and "
-                        + record.getClass().getSimpleName() + "." + type.name(i) + " is null in one; send an Optional");
+                throw new ProtocolException(
+                        owner + " to be altered, and " + record.getClass().getSimpleName() + "."
+                                + Parts.name(record.getClass(), i) + " is null in one; send an Optional");
             }
             parts[i] = components.get(i).replaced(parts[i], choice);
         }
         try {
-            return type.make(parts);
-        } catch (RecordClass.Rejected e) {
+            return Parts.like(record, parts);
+        } catch (IllegalArgumentException e) {
             // no message holds what the constructor refuses
             return record;
         }
@@ -246,10 +265,29 @@ public final class Domains {
             case ENUM -> List.copyOf(type.constants());
             case VARIABLE -> input == null || type.equals(input) ? inputs : unknown(place);
             case PID_MAP -> throw new Branching(noDomain(place));
+            case LIST, SET, MAP, COLLECTION, ARRAY -> ofContainer(place);
+            case OBJECT -> ofObject(place);
             case RECORD -> ofRecord(place);
-            case OPTIONAL, SEALED -> ofAlternatives(place);
+            case OPTIONAL, OPTIONAL_NUMBER, SEALED -> ofAlternatives(place);
             default -> ofPlain(place);
         };
+    }
+
+    /** A message keeps its shape when it is altered, unless it is a set of few possible elements. */
+    private List<Object> ofContainer(Place place) {
+        complete = false;
+        if (input != null
+                && (place.type().kind() != Kind.SET || of(place.parts().get(0)).size() > SmallContainers.FEW)) {
+            throw new Branching(noDomain(place));
+        }
+        List<List<Object>> domains = place.parts().stream().map(this::of).toList();
+        small(SmallContainers.count(domains), place);
+        return SmallContainers.of(place.type(), domains);
+    }
+
+    /** Nothing tells which objects the code of a helper class can make, so any content is tried. */
+    private List<Object> ofObject(Place place) {
+        return !inputs.isEmpty() && place.type().raw().isInstance(inputs.get(0)) ? ofPlain(place) : ofRecord(place);
     }
 
     private List<Object> ofPlain(Place place) {
@@ -272,6 +310,12 @@ public final class Domains {
         if (holdsInputs && kind != Kind.INT && kind != Kind.LONG) {
             return inputs;
         }
+        if (kind == Kind.STRING) {
+            return first(largest + 1, i -> "v" + i);
+        }
+        if (kind == Kind.DOUBLE) {
+            return first(largest + 1, i -> (double) i);
+        }
         int most = kind == Kind.BYTE ? Byte.MAX_VALUE : kind == Kind.SHORT ? Short.MAX_VALUE : largest;
         return kind.isInteger()
                 ? first(Math.min(most, largest) + 1, i -> kind.integer(BigInteger.valueOf(i)))
@@ -284,9 +328,9 @@ public final class Domains {
 
     private List<Object> ofAlternatives(Place place) {
         List<Object> values = new ArrayList<>();
-        if (place.type().kind() == Kind.OPTIONAL) {
-            values.add(Optional.empty());
-            of(place.parts().get(0)).forEach(it -> values.add(Optional.of(it)));
+        if (place.type().kind() != Kind.SEALED) {
+            values.add(Parts.make(place.type(), new Object[0]));
+            of(place.parts().get(0)).forEach(it -> values.add(Parts.make(place.type(), new Object[] {it})));
         } else {
             place.parts().forEach(permitted -> values.addAll(of(permitted)));
         }
@@ -297,7 +341,7 @@ public final class Domains {
     private List<Object> ofRecord(Place place) {
         List<List<Object>> domains = place.parts().stream().map(this::of).toList();
         int tuples = small(domains.stream().mapToDouble(List::size).reduce(1, (a, b) -> a * b), place);
-        RecordClass type = RecordClass.of(place.type().raw());
+        Class<?> type = place.type().raw();
         List<Object> values = new ArrayList<>();
         Object[] parts = new Object[domains.size()];
         for (int tuple = 0; tuple < tuples; tuple++) {
@@ -306,7 +350,10 @@ public final class Domains {
                 rest /= domains.get(i).size();
             }
             try {
-                values.add(type.make(parts));
+                values.add(
+                        type.isRecord()
+                                ? RecordClass.of(type).make(parts)
+                                : Copier.tree(ObjectClass.of(type).make(parts), null));
             } catch (RecordClass.Rejected e) {
                 if (values.isEmpty() && tuple == tuples - 1) {
                     throw new IllegalArgumentException(
@@ -338,6 +385,6 @@ public final class Domains {
                 + (type.kind() == Kind.VARIABLE ? type : type.raw().getTypeName()) + place.where()
                 + ", of which no small domain is known; " + purpose
                 + " takes booleans, whole numbers, enums, processes,"
-                + " the algorithm's values, and records and options of these";
+                + " the algorithm's values, and records, options and collections of these";
     }
 }

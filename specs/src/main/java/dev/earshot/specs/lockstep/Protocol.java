@@ -1,5 +1,6 @@
 package dev.earshot.specs.lockstep;
 
+import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Parameter;
@@ -97,6 +98,9 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         for (Claim<P> claim : spec.claims()) {
             claim.after().forEach(this::indexOf);
             Object code = claim instanceof Claim.OfPair<P> pair ? pair.claim() : ((Claim.OfState<P>) claim).claim();
+            if (ownership != null && code.getClass().getEnclosingClass() == Consensus.class) {
+                ownership.requireEqualCopies(claim.name());
+            }
             if (Content.changeable(code) != null) {
                 remembering.put(claim.name(), code);
             }

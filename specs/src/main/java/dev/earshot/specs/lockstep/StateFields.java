@@ -16,6 +16,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -124,6 +125,10 @@ public final class StateFields<P> {
         if (field.isSynthetic() && ValueType.of(field.getGenericType()).isMutable()) {
             // a captured variable belongs to the code around the class
             throw shareable(field, field.getType().getTypeName());
+        }
+        if (field.getType() == Comparator.class) {
+            throw new ProtocolException(
+                    named(field) + " is a comparator, which no state can hold; make it static and final");
         }
         String obstacle = obstacle(field.getGenericType());
         if (obstacle != null) {

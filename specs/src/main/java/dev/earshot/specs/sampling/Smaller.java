@@ -9,10 +9,9 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
-import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.values.Parts;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -87,11 +86,8 @@ final class Smaller {
         if (value instanceof PidMap<?> map) {
             return map.values().size() == n && map.values().stream().allMatch(each -> isOfGroup(each, n));
         }
-        if (value instanceof Optional<?> option) {
-            return isOfGroup(option.orElse(null), n);
-        }
-        if (value instanceof Record) {
-            return Stream.of(RecordClass.of(value.getClass()).parts(value)).allMatch(part -> isOfGroup(part, n));
+        if (Parts.isComposite(value)) {
+            return Stream.of(Parts.of(value)).allMatch(part -> isOfGroup(part, n));
         }
         return value instanceof PidSet set ? set.bound() <= n : !(value instanceof Pid pid) || pid.index() < n;
     }

@@ -28,7 +28,8 @@ public final class ObjectClass {
     private final Class<?> type;
     private final List<Field> fields = new ArrayList<>();
     private final List<Field> links = new ArrayList<>();
-    private final boolean canChange;
+    /** Null until it is asked for, since the answer may need the components of this class. */
+    private volatile @Nullable Boolean canChange;
     /** Made on first use; a race only makes it twice. */
     private volatile @Nullable Constructor<?> allocator;
 
@@ -44,7 +45,36 @@ public final class ObjectClass {
                 }
             }
         }
-        canChange = assignable || !links.isEmpty();
+        canChange = assignable || !links.isEmpty() ? Boolean.TRUE : null;
+    }
+
+    /**
+     * Whether the objects are told apart by identity, and never shared on purpose: the class is nested in a process, and is
+     * not that of an input, an output or a constant. Copies then give each receiver a new object, as a network does.
+     */
+    private static boolean hasLocalIdentity(Class<?> type) {
+        Class<?> process = type.getDeclaringClass();
+        if (process == null
+                || !RoundProcess.class.isAssignableFrom(process)
+                || !ValueType.of(type).comparesIdentity()) {
+            return false;
+        }
+        Scope scope = Scope.of(process);
+        List<ValueType> shared = new ArrayList<>(List.of(scope.input(), scope.output()));
+        for (Class<?> owner : process.getNestMembers()) {
+            for (Field field : owner.getDeclaredFields()) {
+                boolean isConstant = Modifier.isFinal(field.getModifiers())
+                        && field.getType() == type
+                        && (owner == process || Round.class.isAssignableFrom(owner));
+                if (isConstant || Modifier.isStatic(field.getModifiers())) {
+                    shared.add(scope.field(field));
+                }
+            }
+        }
+        return shared.stream()
+                .allMatch(each -> Place.of(each)
+                        .firstNamed(it -> it.raw().isAssignableFrom(type) && it.kind() != Kind.VARIABLE)
+                        .isEmpty());
     }
 
     /** Whether all state of such an object is in fields of the author that reflection can reach. */
@@ -79,15 +109,25 @@ public final class ObjectClass {
 
     List<ValueType.Component> components(Scope scope) {
         return type == BitSet.class
-                ? List.of(new ValueType.Component("words", ValueType.of(long[].class)))
+                ? List.of(new ValueType.Component(name(0), ValueType.of(long[].class)))
                 : fields.stream()
                         .map(field -> new ValueType.Component(field.getName(), scope.field(field)))
                         .toList();
     }
 
-    /** Whether it has a link, or a field that is not final. */
+    /** The name of a component. */
+    public String name(int index) {
+        return type == BitSet.class ? "words" : fields.get(index).getName();
+    }
+
+    /** Whether its objects must be copied: they have a link, a field that is not final, or an identity of their own. */
     public boolean canChange() {
-        return canChange;
+        Boolean known = canChange;
+        if (known == null) {
+            known = hasLocalIdentity(type);
+            canChange = known;
+        }
+        return known;
     }
 
     /** What an object holds in its components. */

@@ -1,19 +1,24 @@
 package dev.earshot.specs.types;
 
 import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.lang.reflect.WildcardType;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -122,6 +127,32 @@ public final class ValueType {
     public boolean isMutable() {
         return !raw.isPrimitive()
                 && Place.of(this).firstNamed(ValueType::canChange).isPresent();
+    }
+
+    /** Whether {@code equals} tells a value from its copy, as it does for an array and for what holds one. */
+    public boolean comparesIdentity() {
+        return comparesIdentity(Place.of(this), new HashSet<>());
+    }
+
+    private static boolean comparesIdentity(Place place, Set<ValueType> seen) {
+        ValueType type = place.type();
+        if (type.kind == Kind.ARRAY || type.raw == ArrayDeque.class || type.raw == PriorityQueue.class) {
+            return true;
+        }
+        if (type.kind == Kind.OBJECT || type.kind == Kind.RECORD) {
+            try {
+                Method equals = type.raw.getMethod("equals", Object.class);
+                // the method that the compiler writes for a record is final
+                if (type.kind == Kind.OBJECT || !Modifier.isFinal(equals.getModifiers())) {
+                    return equals.getDeclaringClass() == Object.class;
+                }
+            } catch (NoSuchMethodException e) {
+                throw new LinkageError("every class has equals", e);
+            }
+        }
+        return seen.add(type)
+                && !place.expands()
+                && place.parts().stream().anyMatch(part -> comparesIdentity(part, seen));
     }
 
     private boolean canChange() {

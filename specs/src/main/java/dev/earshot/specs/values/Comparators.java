@@ -14,49 +14,67 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.WeakHashMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies the comparators of sorted collections, which all copies share. */
 public final class Comparators {
+    /** What to say of a comparator without a number. */
+    public static final String UNNUMBERED =
+            "the comparator of a sorted collection cannot be stored; keep it in a static final field of the process, or make the collection where its field is declared";
+
     private static final int MOST_PARTS = 1_000;
     private static final Map<Comparator<?>, List<Object>> KEYS = Collections.synchronizedMap(new WeakHashMap<>());
 
-    private final List<@Nullable Comparator<?>> known =
-            new ArrayList<>(Arrays.asList(null, Comparator.<String>reverseOrder(), Comparator.<String>naturalOrder()));
-
     /** Numbers only the natural order and its reverse. */
-    public Comparators() {}
+    public static final Comparators STANDARD = new Comparators(Stream::empty);
 
-    /** Also numbers the comparators in the state of a new process, and in the constants of its classes. */
-    public Comparators(Class<?> process, @Nullable Object[] state) {
-        Stream.concat(Arrays.stream(state), Ownership.constants(process).values().stream())
-                .forEach(value -> Parts.any(value, this::add));
+    private final Supplier<Stream<@Nullable Object>> holders;
+    /** Found on first use, which most algorithms never get to; a race only finds them twice. */
+    private volatile @Nullable List<@Nullable Comparator<?>> known;
+
+    private Comparators(Supplier<Stream<@Nullable Object>> holders) {
+        this.holders = holders;
     }
 
-    private boolean add(@Nullable Object value) {
-        Comparator<?> order = value instanceof Comparator<?> itself ? itself : Container.comparatorOf(value);
-        if (order != null) {
-            known.add(order);
+    /** Also numbers the comparators in these fields of a new process, and in the constants of its classes. */
+    public static Comparators of(Supplier<?> maker, List<Field> fields) {
+        return new Comparators(() -> {
+            Object process = maker.get();
+            List<@Nullable Object> values = new ArrayList<>();
+            fields.forEach(field -> values.add(Ownership.read(field, process)));
+            values.addAll(Ownership.constants(process.getClass()).values());
+            return values.stream();
+        });
+    }
+
+    /** The comparators by their numbers; null is the natural order. */
+    public List<@Nullable Comparator<?>> all() {
+        List<@Nullable Comparator<?>> all = known;
+        if (all == null) {
+            List<@Nullable Comparator<?>> found = new ArrayList<>(
+                    Arrays.asList(null, Comparator.<String>reverseOrder(), Comparator.<String>naturalOrder()));
+            holders.get()
+                    .forEach(holder -> Parts.any(holder, part -> {
+                        Comparator<?> order =
+                                part instanceof Comparator<?> itself ? itself : Container.comparatorOf(part);
+                        if (order != null) {
+                            found.add(order);
+                        }
+                        return false;
+                    }));
+            all = Collections.unmodifiableList(found);
+            known = all;
         }
-        return false;
-    }
-
-    /** How many are numbered. */
-    public int size() {
-        return known.size();
-    }
-
-    /** The comparator with this number; null is the natural order. */
-    public @Nullable Comparator<?> get(int number) {
-        return known.get(number);
+        return all;
     }
 
     /** A number that means this comparator in every JVM, if it has one. */
     public OptionalInt number(@Nullable Comparator<?> order) {
-        return IntStream.range(0, known.size())
-                .filter(i -> key(known.get(i)).equals(key(order)))
+        return IntStream.range(0, all().size())
+                .filter(i -> key(all().get(i)).equals(key(order)))
                 .findFirst();
     }
 
@@ -86,7 +104,7 @@ public final class Comparators {
                 || key.size() > MOST_PARTS
                 || (type != Object[].class && Parts.canChange(part))) {
             throw Uncopyable.refusal(
-                    "a sorted collection whose comparator refers to a " + type.getSimpleName()
+                    "a sorted collection whose comparator refers to an object of " + type.getSimpleName()
                             + ", which can change; use a lambda that reads only its arguments, or sort where the order is needed");
         }
         for (Class<?> c = type; !ObjectClass.isOfJdk(c); c = c.getSuperclass()) {

@@ -1,5 +1,6 @@
 package dev.earshot.specs.values;
 
+import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.ValueType;
 import java.util.ArrayDeque;
@@ -11,11 +12,13 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -162,6 +165,50 @@ public record Container(
         throw new IllegalArgumentException(type + " is no collection");
     }
 
+    /** The same, given whether the value is a set, which a {@code Collection} may be. */
+    public static Container defaultOf(ValueType type, boolean isSet) {
+        return isSet && type.kind() == Kind.COLLECTION ? new Container(Form.HASH_SET, false, null) : defaultOf(type);
+    }
+
+    /** Whether it is the default of {@code List}, {@code Set} or {@code Map}, which needs no name. */
+    public boolean isUsual() {
+        return !readOnly && (form == Form.ARRAY_LIST || form == Form.HASH_SET || form == Form.HASH_MAP);
+    }
+
+    /** As in {@code read-only-tree-set#1}, with the number of a comparator, or {@code ?} if it has none. */
+    public String name(Comparators known) {
+        String name = (readOnly ? "read-only-" : "")
+                + form.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return comparator == null
+                ? name
+                : name + "#"
+                        + known.number(comparator).stream()
+                                .mapToObj(Integer::toString)
+                                .findFirst()
+                                .orElse("?");
+    }
+
+    /**
+     * The container with this name.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    public static Container named(String name, Comparators known) {
+        for (Form form : Form.values()) {
+            for (int number = 0; number < (form.isSorted() ? known.all().size() : 1); number++) {
+                Container container = new Container(
+                        form, name.startsWith("read-only-"), known.all().get(number));
+                if (container.name(known).equals(name)) {
+                    return container;
+                }
+            }
+        }
+        throw new IllegalArgumentException(
+                name.endsWith("#?")
+                        ? Comparators.UNNUMBERED
+                        : name + " is no kind of collection, as tree-set or immutable-list are");
+    }
+
     /** An object that is equal for containers that behave alike. */
     public Object key() {
         return comparator == null && !readOnly ? form : List.of(form, readOnly, Comparators.key(comparator));
@@ -170,16 +217,31 @@ public record Container(
     /**
      * A value of the declared type with these elements; keys and values of a map alternate.
      *
-     * @throws RuntimeException if there is no such value
+     * @throws IllegalArgumentException if there is no such value
      */
     @SuppressWarnings({"unchecked", "rawtypes"})
     public Object make(ValueType type, @Nullable Object[] parts) {
-        Class keys = parts.length > 0 && parts[0] instanceof Enum<?> first
-                ? first.getDeclaringClass()
-                : type.content().raw();
-        Object empty =
-                form == Form.ENUM_SET ? EnumSet.noneOf(keys) : form == Form.ENUM_MAP ? new EnumMap(keys) : empty();
-        return type.raw().cast(filled(empty, parts));
+        try {
+            Class keys = parts.length > 0 && parts[0] instanceof Enum<?> first
+                    ? first.getDeclaringClass()
+                    : type.content().raw();
+            Object empty =
+                    form == Form.ENUM_SET ? EnumSet.noneOf(keys) : form == Form.ENUM_MAP ? new EnumMap(keys) : empty();
+            return type.raw().cast(filled(empty, parts));
+        } catch (RuntimeException e) {
+            // also what an author's compareTo or hashCode throws
+            throw new IllegalArgumentException(
+                    "no " + name(Comparators.STANDARD) + " of type " + type + " can hold these elements", e);
+        }
+    }
+
+    /** The same for elements that were read, among which no key may occur twice. */
+    public Object makeExactly(ValueType type, @Nullable Object[] parts) {
+        Object made = make(type, parts);
+        if (parts(made) != parts.length) {
+            throw new IllegalArgumentException("a set or a map has the same key twice");
+        }
+        return made;
     }
 
     /** One like the model, which is of this container, with these elements. */
@@ -258,6 +320,15 @@ public record Container(
 
     /** A read-only view of a collection or a map. */
     static Object wrapped(Object value) {
+        Object wrapper = unmodifiable(value);
+        // only what a visit would find too
+        if (value instanceof HashMap<?, ?> || value instanceof HashSet<?> || value instanceof ArrayList<?>) {
+            Internals.remember(wrapper, value);
+        }
+        return wrapper;
+    }
+
+    private static Object unmodifiable(Object value) {
         if (value instanceof Map<?, ?> map) {
             return map instanceof NavigableMap<?, ?> sorted
                     ? Collections.unmodifiableNavigableMap(sorted)

@@ -97,7 +97,7 @@ public final class Copier {
             return backing instanceof Object[] array ? Arrays.asList(array) : Container.wrapped(backing);
         }
         @Nullable Object[] parts = Parts.of(value);
-        boolean needed = Parts.canChange(value) || hasSeededOrder(value);
+        boolean needed = Parts.canChange(value) || hasSeededOrder(value, parts);
         for (int i = 0; i < parts.length; i++) {
             Object part = copy(parts[i], depth + 1);
             needed |= part != parts[i];
@@ -115,9 +115,11 @@ public final class Copier {
         return copy;
     }
 
-    private static boolean hasSeededOrder(Object value) {
-        return (value instanceof Set<?> set ? set.size() > 1 : value instanceof Map<?, ?> map && map.size() > 1)
-                && ObjectClass.isOfJdk(value.getClass());
+    private static boolean hasSeededOrder(Object value, @Nullable Object[] sorted) {
+        Object keys = value instanceof Map<?, ?> map ? map.keySet() : value;
+        return keys instanceof Set<?> set
+                && set.size() > 1
+                && (ObjectClass.isOfJdk(value.getClass()) || set.iterator().next() != sorted[0]);
     }
 
     private static Object record(Class<?> type, @Nullable Object[] parts) {

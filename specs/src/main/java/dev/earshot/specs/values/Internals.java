@@ -5,15 +5,22 @@ import java.io.ObjectOutputStream;
 import java.io.OutputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what an object of the JDK refers to. Reflection may not read its fields, but serialisation visits them. */
 final class Internals extends ObjectOutputStream {
+    private record Wrapping(Object wrapper, Object backing) {}
+
+    /** Recent wrappers by their identity hashes, since a visit costs far more than a copy. */
+    private static final AtomicReferenceArray<WeakReference<Wrapping>> RECENT = new AtomicReferenceArray<>(1024);
+
     private final Predicate<Object> enter;
 
     private Internals(Predicate<Object> enter) throws IOException {
@@ -32,11 +39,26 @@ final class Internals extends ObjectOutputStream {
     }
 
     /** The collection, map or array behind a wrapper; null if it hides behind a serial proxy, as {@code List.of} does. */
+    @SuppressWarnings("ReferenceEquality")
     static @Nullable Object backing(Object wrapper) {
+        WeakReference<Wrapping> entry = RECENT.get(slot(wrapper));
+        Wrapping recent = entry == null ? null : entry.get();
+        if (recent != null && recent.wrapper == wrapper) {
+            return recent.backing;
+        }
         List<Object> met = new ArrayList<>();
         visit(wrapper, part -> met.add(part) && met.size() == 1);
         Object first = met.size() > 1 ? met.get(1) : null;
         return first instanceof Collection<?> || first instanceof Map<?, ?> || first instanceof Object[] ? first : null;
+    }
+
+    /** Notes what a new wrapper shows. */
+    static void remember(Object wrapper, Object backing) {
+        RECENT.lazySet(slot(wrapper), new WeakReference<>(new Wrapping(wrapper, backing)));
+    }
+
+    private static int slot(Object wrapper) {
+        return Math.floorMod(System.identityHashCode(wrapper), RECENT.length());
     }
 
     @Override

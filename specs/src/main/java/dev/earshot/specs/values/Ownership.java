@@ -4,6 +4,8 @@ import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -30,15 +32,12 @@ public final class Ownership implements ProcessHost.Boundary {
         this.fields = List.copyOf(fields);
         fields.forEach(field -> field.setAccessible(true));
         constants(type).forEach((name, value) -> {
-            if (Kind.of(value.getClass()) == Kind.OBJECT && comparesIdentity(value)) {
+            if (Kind.of(value.getClass()) == Kind.OBJECT
+                    && ValueType.of(value.getClass()).comparesIdentity()
+                    && Parts.any(value, part -> part != null && Parts.canChange(part))) {
                 statics.put(value, name);
             }
         });
-    }
-
-    private static boolean comparesIdentity(Object value) {
-        return Arrays.stream(value.getClass().getMethods())
-                .anyMatch(method -> method.getName().equals("equals") && method.getDeclaringClass() == Object.class);
     }
 
     /** The static final fields of a process class, of its parents and of their member classes, by name. */
@@ -87,6 +86,16 @@ public final class Ownership implements ProcessHost.Boundary {
         return values;
     }
 
+    /** Refuses a claim that compares outputs, if no output would equal its own copy. */
+    public void requireEqualCopies(String claim) {
+        ValueType output = Scope.of(type).output();
+        if (output.isMutable() && output.comparesIdentity()) {
+            throw new ProtocolException(
+                    "claim \"" + claim + "\" compares outputs of type " + output
+                            + ", whose equals compares identity, and each process has its own copy; use a List or a record of lists, or override equals");
+        }
+    }
+
     /** Copies of the values of the fields. */
     public @Nullable Object[] snapshot(Object process) {
         return copies(held(process), null);
@@ -125,6 +134,7 @@ public final class Ownership implements ProcessHost.Boundary {
     @Override
     public @Nullable Object copy(@Nullable Object value, Object process) {
         try {
+            refuseStatic(value);
             return Copier.tree(value, process);
         } catch (ProtocolException e) {
             throw Uncopyable.refusal(
@@ -145,11 +155,20 @@ public final class Ownership implements ProcessHost.Boundary {
         transfer(process, process);
     }
 
-    private void refuse(Object object, Aliases state) {
-        if (statics.containsKey(object)) {
-            throw Uncopyable.refusal("the mutable object " + statics.get(object)
-                    + ", which no copy would equal; make a new object, or use a record");
+    private void refuseStatic(@Nullable Object value) {
+        if (!statics.isEmpty()) {
+            Parts.any(value, part -> {
+                if (statics.containsKey(part)) {
+                    throw Uncopyable.refusal("the mutable object " + statics.get(part)
+                            + ", which no copy would equal; make a new object, or use a record");
+                }
+                return false;
+            });
         }
+    }
+
+    private void refuse(Object object, Aliases state) {
+
         if (Container.isView(object)) {
             state.behind(object).ifPresent(other -> {
                 throw Uncopyable.refusal(
@@ -205,6 +224,7 @@ public final class Ownership implements ProcessHost.Boundary {
         for (int f = 0; f < values.length; f++) {
             try {
                 aliases.add(values[f], f, 0);
+                refuseStatic(values[f]);
             } catch (ProtocolException e) {
                 throw holds(f, e.getMessage());
             }

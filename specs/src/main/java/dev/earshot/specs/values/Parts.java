@@ -103,6 +103,13 @@ public final class Parts {
         return form.isUnordered() ? ContentOrder.sorted(parts, true) : parts;
     }
 
+    /** The name of a component of a record or a helper class. */
+    public static String name(Class<?> type, int index) {
+        return type.isRecord()
+                ? RecordClass.of(type).name(index)
+                : ObjectClass.of(type).name(index);
+    }
+
     /** The type of a part of a value of this composite type. */
     public static ValueType type(ValueType whole, int index) {
         return switch (whole.kind()) {
@@ -137,12 +144,7 @@ public final class Parts {
         if (!type.kind().isContainer() || type.kind() == Kind.ARRAY) {
             return make(type.raw(), parts);
         }
-        try {
-            return Container.defaultOf(type).make(type, parts);
-        } catch (ClassCastException | NullPointerException e) {
-            throw new IllegalArgumentException(
-                    "a " + type + " cannot hold null, or elements without a natural order", e);
-        }
+        return Container.defaultOf(type).make(type, parts);
     }
 
     private static Object make(Class<?> type, @Nullable Object[] parts) {

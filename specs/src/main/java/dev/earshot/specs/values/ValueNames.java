@@ -4,7 +4,6 @@ import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -43,26 +42,26 @@ public final class ValueNames {
         }
         // refuses a value that holds itself
         Copier.tree(value, null);
-        return byParts(value, part);
+        return byParts(value, ", ", part);
     }
 
     /** The same for a collection, a map, an array, an option, a record or a helper, whatever its {@code toString} says. */
-    public static String byParts(Object value, Function<@Nullable Object, String> part) {
+    public static String byParts(Object value, String comma, Function<@Nullable Object, String> part) {
         Kind kind = Kind.of(value.getClass());
         @Nullable Object[] parts = Parts.of(value);
         if (kind == Kind.OPTIONAL || kind == Kind.OPTIONAL_NUMBER) {
             return part.apply(parts.length == 0 ? null : parts[0]);
         }
         if (kind == Kind.RECORD || kind == Kind.OBJECT) {
-            List<ValueType.Component> components =
-                    ValueType.of(value.getClass()).components();
+
             return IntStream.range(0, parts.length)
-                    .mapToObj(i -> components.get(i).name() + "=" + part.apply(parts[i]))
-                    .collect(Collectors.joining(", ", value.getClass().getSimpleName() + "[", "]"));
+                    .mapToObj(i -> Parts.name(value.getClass(), i) + "=" + part.apply(parts[i]))
+                    .collect(Collectors.joining(comma, value.getClass().getSimpleName() + "[", "]"));
         }
         boolean isMap = value instanceof Map<?, ?>;
-        StringJoiner text =
-                isMap || value instanceof Set<?> ? new StringJoiner(", ", "{", "}") : new StringJoiner(", ", "[", "]");
+        StringJoiner text = isMap || value instanceof Set<?>
+                ? new StringJoiner(comma, "{", "}")
+                : new StringJoiner(comma, "[", "]");
         for (int i = 0; i < parts.length; i += isMap ? 2 : 1) {
             text.add(part.apply(parts[i]) + (isMap ? "=" + part.apply(parts[i + 1]) : ""));
         }

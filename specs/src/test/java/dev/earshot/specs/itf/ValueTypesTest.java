@@ -13,13 +13,18 @@ import dev.earshot.specs.heardof.ValueFaults;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.slots.Slots;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -163,6 +168,35 @@ class ValueTypesTest {
     @Test
     void all_whole_numbers_are_made_and_an_empty_enum_adds_nothing() {
         assertReread(protocol(Counts::new), 8);
+    }
+
+    static final class Tables extends Telling<Map<Boolean, Set<OptionalInt>>> {}
+
+    static final class Lists extends Telling<List<Integer>> {}
+
+    @Test
+    void nested_collections_are_made_and_read_again() {
+        assertReread(protocol(Tables::new), 1 + 2 * 8 + 8 * 8);
+    }
+
+    @Test
+    void a_list_that_an_earlier_version_recorded_as_text_is_still_compared() {
+        Schedule schedule = new Schedule(
+                Lists.class.getName(),
+                Map.of(),
+                List.of(List.of(1, 2)),
+                List.of(),
+                List.of(),
+                List.of(),
+                Optional.empty());
+        Trace trace = Trace.execute(protocol(Lists::new), schedule);
+
+        for (String text : List.of("[1, 2]", "[2, 1]")) {
+            String x = "{\"tag\":\"Some\",\"value\":{\"#unserializable\":\"" + text + "\"}}";
+            Recording old =
+                    new Recording(schedule, Optional.empty(), trace.fields(), List.of(List.of(List.of(x, "false"))));
+            assertThat(old.firstDifference(trace).isEmpty()).isEqualTo(text.equals("[1, 2]"));
+        }
     }
 
     @Test

@@ -226,7 +226,7 @@ class ProtocolTest {
         assertThat(Protocol.of(Painting::new).inputs().domain(5)).containsExactly(StateFieldsTest.Colour.RED);
     }
 
-    static final class Listing extends StateFieldsTest.Plain<List<Integer>> {}
+    static final class Listing extends StateFieldsTest.Plain<List<Thread>> {}
 
     record Place(Optional<Boolean> free, Pid owner) {}
 
@@ -279,9 +279,10 @@ class ProtocolTest {
         assertUnreadable(Protocol.of(Listing::new).inputs(), "1", "input \"1\" is not a List");
         assertThatThrownBy(() -> Protocol.of(Listing::new).inputs().domain(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("inputs are of type java.util.List, of which no small domain is known; making them up takes"
-                        + " booleans, whole numbers, enums, processes, the algorithm's values, and records and options of"
-                        + " these");
+                .hasMessage(
+                        "inputs are of type java.lang.Thread, of which no small domain is known; making them up takes"
+                                + " booleans, whole numbers, enums, processes, the algorithm's values, and records, options and collections of"
+                                + " these");
         assertThatThrownBy(() -> truths.domain(0))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("0 input values asked for; at least 1");

@@ -244,7 +244,7 @@ class OwnershipTest {
                 "field link of @ holds the mutable object Owner.NONE, which no copy would equal; make a new object, or use a record");
         refused(
                 Script.COMPARATOR,
-                "field other of @ holds a sorted collection whose comparator refers to a Owner, which can change; use a lambda that reads only its arguments, or sort where the order is needed");
+                "field other of @ holds a sorted collection whose comparator refers to an object of Owner, which can change; use a lambda that reads only its arguments, or sort where the order is needed");
         refused(
                 Script.ACCESS_ORDER,
                 "field votes of @ holds a LinkedHashMap in access order, which reading changes; use the order of insertion, and remove and put a key to move it");
