@@ -89,7 +89,9 @@ public final class Decisions<O> implements DecidedValues.AsList<O>, DecidedValue
     /** Nearly always it is one object, which was sent to all. */
     private static boolean isSame(Object left, Object right) {
         return left == right
-                || !Content.differ(left, right) && StateFields.show(left).equals(StateFields.show(right));
+                || !Content.differ(left, right)
+                        && (left != null && left.equals(right)
+                                || StateFields.show(left).equals(StateFields.show(right)));
     }
 
     /**

@@ -91,7 +91,11 @@ public final class ByteReader {
      * @throws MalformedException if there cannot be so many
      */
     public int readLength() {
-        long length = readNumber();
+        return length(readNumber());
+    }
+
+    /** Checks such a number that has been read. */
+    int length(long length) {
         if (length < 0 || length > remaining()) {
             throw new MalformedException(
                     length + " parts are to follow byte " + next + ", and " + remaining() + " bytes do");

@@ -4,6 +4,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import java.util.Arrays;
+import java.util.Map;
 
 /**
  * Writes and reads values of one type, by what the type declares. Thread-safe.
@@ -23,25 +24,25 @@ public final class Codec<T> {
      * @throws dev.earshot.specs.ProtocolException if its values cannot be written; so do the other factories
      */
     public static <T> Codec<T> of(Class<T> type) {
-        return new Codec<>(new ValueCodecs(false).of(ValueType.of(type)));
+        return new Codec<>(new ValueCodecs().of(ValueType.of(type)));
     }
 
     /** The codec of the inputs of an algorithm whose type parameter, if it has one, stands for these values. */
     public static Codec<Object> ofInputs(Protocol<?> protocol, Class<?> values) {
-        return new Codec<>(
-                new ValueCodecs(false).of(Scope.of(protocol.type(), values).input()));
+        return new Codec<>(ValueCodecs.of(protocol, values, false, Map.of())
+                .of(Scope.of(protocol.type(), values).input()));
     }
 
     /** The codec of its results. */
     public static Codec<Object> ofOutputs(Protocol<?> protocol, Class<?> values) {
-        return new Codec<>(
-                new ValueCodecs(true).of(Scope.of(protocol.type(), values).output()));
+        return new Codec<>(ValueCodecs.of(protocol, values, true, Map.of())
+                .of(Scope.of(protocol.type(), values).output()));
     }
 
     /** The codec of its states: the values of its fields in their order, which may be null. */
     public static Codec<Object[]> ofStates(Protocol<?> protocol, Class<?> values) {
         Scope scope = Scope.of(protocol.type(), values);
-        ValueCodecs codecs = new ValueCodecs(true);
+        ValueCodecs codecs = ValueCodecs.of(protocol, values, true, Map.of());
         return new Codec<>(new State(protocol.fields().fields().stream()
                 .map(field -> codecs.of(scope.field(field)))
                 .toArray(ValueCodec[]::new)));

@@ -3,6 +3,7 @@ package dev.earshot.runtime.codec;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.types.Scope;
+import java.util.Map;
 
 /**
  * Writes and reads the messages and results of one algorithm. The message types that its rounds declare determine the
@@ -24,7 +25,7 @@ public final class MessageCodec {
      */
     public static MessageCodec of(Protocol<?> protocol, Class<?> values) {
         Scope scope = Scope.of(protocol.type(), values);
-        ValueCodecs codecs = new ValueCodecs(false);
+        ValueCodecs codecs = ValueCodecs.of(protocol, values, false, Map.of());
         ValueCodec[] rounds = protocol.rounds().stream()
                 .map(round -> codecs.of(scope.message(round)))
                 .toArray(ValueCodec[]::new);

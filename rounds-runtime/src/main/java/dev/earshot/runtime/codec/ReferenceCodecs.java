@@ -46,8 +46,8 @@ public final class ReferenceCodecs<V> {
             }
         });
         Scope scope = Scope.of(protocol.type(), type);
-        ValueCodecs strict = new ValueCodecs(false, given);
-        ValueCodecs nullable = new ValueCodecs(true, given);
+        ValueCodecs strict = ValueCodecs.of(protocol, type, false, given);
+        ValueCodecs nullable = ValueCodecs.of(protocol, type, true, given);
         messages = protocol.rounds().stream()
                 .map(round -> strict.of(scope.message(round)))
                 .toArray(ValueCodec[]::new);

@@ -1,13 +1,20 @@
 package dev.earshot.runtime.codec;
 
+import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.lockstep.Content;
+import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Comparators;
+import dev.earshot.specs.values.Parts;
+import java.lang.reflect.Field;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,22 +28,63 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** Makes codecs of types: numbers, strings, enums, processes, options, lists, records, and sealed types of these. */
+/** Makes codecs of types: numbers, strings, enums, processes, and composite types of these. */
 final class ValueCodecs {
     private final Map<ValueType, ValueCodec> made = new HashMap<>();
     private final boolean nulls;
 
     private final Map<Class<?>, ValueCodec> given;
 
-    /** @param nulls whether a value, or a part of one, may be null */
-    ValueCodecs(boolean nulls) {
-        this(nulls, Map.of());
+    private final ContainerCodec.Forms forms;
+    /** Null for Earshot's own types, whose lists and maps have no forms and hold no null. */
+    private final Comparators comparators;
+
+    /** For Earshot's own types. */
+    ValueCodecs() {
+        this(false, Map.of(), ContainerCodec.Forms.IMMUTABLE, null);
     }
 
-    /** The same, with codecs for some classes that have none by their declaration. */
-    ValueCodecs(boolean nulls, Map<Class<?>, ValueCodec> given) {
+    /**
+     * @param nulls whether a value, or a part of one, may be null
+     * @param given codecs for some classes, in place of those by their declaration
+     */
+    private ValueCodecs(
+            boolean nulls, Map<Class<?>, ValueCodec> given, ContainerCodec.Forms forms, Comparators comparators) {
         this.nulls = nulls;
         this.given = given;
+        this.forms = forms;
+        this.comparators = comparators;
+    }
+
+    /**
+     * For the values of an algorithm. Lists and maps keep their forms where fields can hold them; otherwise the bytes are
+     * those that earlier releases read.
+     *
+     * @param stored whether they are states or results, which may hold null
+     */
+    static ValueCodecs of(Protocol<?> protocol, Class<?> values, boolean stored, Map<Class<?>, ValueCodec> given) {
+        if (protocol.type().getTypeParameters().length > 0
+                && !given.containsKey(values)
+                && ValueType.of(values).comparesIdentity()) {
+            throw withoutEquals(Place.of(ValueType.of(values)));
+        }
+        List<Field> fields = protocol.fields().fields();
+        Scope open = Scope.of(protocol.type());
+        boolean kept = fields.stream()
+                .filter(field -> field.getDeclaringClass() != DecidingProcess.class)
+                .anyMatch(field -> (stored ? open.field(field) : ValueType.of(field.getGenericType())).isMutable());
+        ContainerCodec.Forms forms = kept
+                ? ContainerCodec.Forms.KEPT
+                : open.exchangesMutable(protocol.rounds())
+                        ? ContainerCodec.Forms.MUTABLE
+                        : ContainerCodec.Forms.IMMUTABLE;
+        return new ValueCodecs(stored, given, forms, Comparators.of(protocol::make, fields));
+    }
+
+    private static ProtocolException withoutEquals(Place place) {
+        return new ProtocolException(
+                "values of " + place.type() + place.where()
+                        + " cannot be written as bytes, since a copy would not equal them; use a record, a List or Bytes, or override equals");
     }
 
     /**
@@ -97,7 +145,7 @@ final class ValueCodecs {
             case BYTE -> number(Byte.MIN_VALUE, Byte.MAX_VALUE, Byte.class::cast, it -> (byte) it);
             case CHAR -> number(0, Character.MAX_VALUE, it -> (char) it, it -> (char) it);
             case BOOLEAN -> number(0, 1, it -> (boolean) it ? 1 : 0, it -> it == 1);
-            case PID -> number(0, Integer.MAX_VALUE, it -> ((Pid) it).index(), it -> Pid.of((int) it));
+            case PID -> number(0, ProcessHost.Limits.PROCESSES - 1, it -> ((Pid) it).index(), it -> Pid.of((int) it));
             case DOUBLE -> new Bits(it -> Double.doubleToRawLongBits((double) it), Double::longBitsToDouble);
             case FLOAT -> new Bits(it -> Float.floatToRawIntBits((float) it), it -> Float.intBitsToFloat((int) it));
             case VOID -> number(0, 0, it -> 0, it -> null);
@@ -111,8 +159,15 @@ final class ValueCodecs {
                 yield number(0, constants.length - 1L, it -> ((Enum<?>) it).ordinal(), it -> constants[(int) it]);
             }
             case OPTIONAL -> new Option(parts[0]);
-            case LIST -> new Many(parts[0]);
-            case MAP -> new Pairs(parts[0], parts[1]);
+            case OPTIONAL_NUMBER ->
+                new Listed(new Many(parts[0]), it -> List.of(Parts.of(it)), list -> optionalNumber(type, list));
+            case LIST, SET, MAP, COLLECTION, ARRAY -> container(type, parts);
+            case OBJECT -> {
+                if (!type.isMutable() && type.comparesIdentity()) {
+                    throw withoutEquals(place);
+                }
+                yield new HelperCodec(type.raw(), parts, nulls);
+            }
             case PID_MAP ->
                 new Listed(
                         new Many(parts[0]),
@@ -128,9 +183,22 @@ final class ValueCodecs {
             case SEALED -> new Sum(type.permitted().stream().map(ValueType::raw).toArray(Class<?>[]::new), parts);
             case VARIABLE ->
                 throw new ProtocolException("it is not known what values " + type + place.where() + " has");
-            case OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, OTHER ->
-                given.containsKey(type.raw()) ? given.get(type.raw()) : other(place);
+            case OTHER -> other(place);
         };
+    }
+
+    private ValueCodec container(ValueType type, ValueCodec[] parts) {
+        if (comparators == null && (type.raw() == List.class || type.raw() == Map.class)) {
+            return parts.length == 1 ? new Many(parts[0]) : new Pairs(parts[0], parts[1]);
+        }
+        return new ContainerCodec(type, parts, nulls, forms, comparators == null ? Comparators.STANDARD : comparators);
+    }
+
+    private static Object optionalNumber(ValueType type, List<?> numbers) {
+        if (numbers.size() > 1) {
+            throw new MalformedException("an option holds " + numbers.size() + " numbers");
+        }
+        return Parts.make(type, numbers.toArray());
     }
 
     private static ValueCodec other(Place place) {
@@ -140,7 +208,7 @@ final class ValueCodecs {
         throw new ProtocolException(
                 "values of " + place.type() + place.where()
                         + " cannot be written as bytes; messages are records, enums, sealed"
-                        + " interfaces of these, boxed numbers, strings, Optional and List, and a type parameter stands for one of them");
+                        + " interfaces of these, boxed numbers, strings, Optional, collections and arrays, and a type parameter stands for one of them");
     }
 
     private interface FromNumber {

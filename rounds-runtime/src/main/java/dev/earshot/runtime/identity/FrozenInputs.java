@@ -5,6 +5,7 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Parts;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -95,7 +96,10 @@ final class FrozenInputs {
                 depth > DEEP || dice.oneIn(3)
                         ? Optional.empty()
                         : Optional.ofNullable(value(type.content(), depth + 1));
-            case LIST -> Collections.unmodifiableList(values(type.content(), length(depth), depth));
+            case LIST ->
+                type.raw() != List.class
+                        ? composite(type, length(depth), depth)
+                        : Collections.unmodifiableList(values(type.content(), length(depth), depth));
             case PID_MAP -> {
                 List<@Nullable Object> each = values(type.content(), n, depth);
                 if (each.contains(null)) {
@@ -103,11 +107,26 @@ final class FrozenInputs {
                 }
                 yield PidMap.of(n, q -> each.get(q.index()));
             }
-            case MAP -> map(type, depth);
+            case MAP -> type.raw() != Map.class ? composite(type, 2 * length(depth), depth) : map(type, depth);
             case RECORD -> record(type, depth);
             case SEALED -> value(oneOf(type.permitted()), depth + 1);
-            case VARIABLE, OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, OTHER -> throw new Failed();
+            case SET, COLLECTION, ARRAY -> composite(type, length(depth), depth);
+            case OPTIONAL_NUMBER -> composite(type, dice.oneIn(3) ? 0 : 1, depth);
+            case OBJECT -> composite(type, type.components().size(), depth);
+            case VARIABLE, OTHER -> throw new Failed();
         };
+    }
+
+    private Object composite(ValueType type, int size, int depth) throws Failed, RecordClass.Rejected {
+        @Nullable Object[] made = new Object[size];
+        for (int i = 0; i < size; i++) {
+            made[i] = value(Parts.type(type, i), depth + 1);
+        }
+        try {
+            return Parts.make(type, made);
+        } catch (IllegalArgumentException e) {
+            throw new Failed();
+        }
     }
 
     private PidSet processes() {

@@ -60,7 +60,7 @@ final class SealedTypes {
 
     /** How many values it is written as, with records spread out. An empty record takes a byte, like a small number. */
     private static long parts(ValueType type, int depth) {
-        if (type.kind() != Kind.RECORD || depth == 0) {
+        if ((type.kind() != Kind.RECORD && type.kind() != Kind.OBJECT) || depth == 0) {
             return 1;
         }
         return Math.max(

@@ -78,14 +78,15 @@ final class Shapes {
 
     private String of(ValueType type) {
         Kind kind = type.kind();
-        if (kind == Kind.RECORD || kind == Kind.ENUM || kind == Kind.SEALED) {
+        if (kind == Kind.RECORD || kind == Kind.OBJECT || kind == Kind.ENUM || kind == Kind.SEALED) {
             if (declared.contains(type)) {
                 return "#" + (declared.indexOf(type) + 1);
             }
             declared.add(type);
         }
         return switch (kind) {
-            case RECORD ->
+            case ARRAY -> of(type.content()) + "[]";
+            case RECORD, OBJECT ->
                 type.components().stream()
                         .map(each -> each.name() + ": " + of(each.type()))
                         .collect(Collectors.joining(", ", "(", ")"));
@@ -95,7 +96,7 @@ final class Shapes {
                 type.permitted().stream()
                         .map(each -> each.raw().getSimpleName() + ": " + of(each))
                         .collect(Collectors.joining(" | ", "[", "]"));
-            case OPTIONAL, PID_MAP, LIST, MAP ->
+            case OPTIONAL, PID_MAP, LIST, SET, MAP, COLLECTION ->
                 type.arguments().stream()
                         .map(this::of)
                         .collect(Collectors.joining(", ", type.raw().getSimpleName() + "<", ">"));

@@ -1,0 +1,126 @@
+package dev.earshot.runtime.codec;
+
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Comparators;
+import dev.earshot.specs.values.Container;
+import dev.earshot.specs.values.Form;
+import dev.earshot.specs.values.Parts;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Writes collections, maps and arrays, as docs/formats/wire.md describes. */
+@NullMarked
+final class ContainerCodec implements ValueCodec {
+    /** What becomes of a value that is declared as {@code List} or {@code Map}. Other types always keep their form. */
+    enum Forms {
+        /** It is written without its form, and read as immutable. */
+        IMMUTABLE,
+        /** The same bytes are read as mutable, for a receiver that may change its copy. */
+        MUTABLE,
+        /** It keeps its form. */
+        KEPT
+    }
+
+    private static final int HAS_NULL = 1;
+    private static final int READ_ONLY = 2;
+    private static final int FLAG_BITS = 2;
+    private static final List<Form> FORMS = List.of(Form.values());
+
+    private final ValueType type;
+    private final ValueCodec[] elements;
+    private final Forms forms;
+    private final Comparators comparators;
+    private final boolean nulls;
+    /** What is read where no form is written. */
+    private final Container implied;
+
+    /**
+     * The codec of a type, given that of its elements, or those of its keys and values.
+     *
+     * @param nulls whether those can write null
+     */
+    ContainerCodec(ValueType type, ValueCodec[] elements, boolean nulls, Forms forms, Comparators comparators) {
+        this.type = type;
+        this.elements = elements;
+        this.nulls = nulls;
+        this.comparators = comparators;
+        this.forms = type.raw() == List.class || type.raw() == Map.class ? forms : Forms.KEPT;
+        if (type.raw() == Map.class) {
+            implied = new Container(Form.LINKED_HASH_MAP, forms != Forms.MUTABLE, null);
+        } else if (type.raw() == List.class && forms != Forms.MUTABLE) {
+            implied = new Container(Form.IMMUTABLE_LIST, false, null);
+        } else {
+            implied =
+                    type.kind() == Kind.ARRAY ? new Container(Form.ARRAY_LIST, false, null) : Container.defaultOf(type);
+        }
+    }
+
+    @Override
+    @SuppressWarnings({"EnumOrdinal", "NullAway"}) // the codecs of states take null
+    public void write(Object value, ByteWriter out) {
+        @Nullable Object[] parts = Parts.of(value);
+        Container container = forms == Forms.KEPT && type.kind() != Kind.ARRAY ? Container.of(value) : implied;
+        boolean marked = !nulls
+                && type.content().kind() != Kind.VOID
+                && Arrays.asList(parts).contains(null);
+        if (marked || !container.equals(implied)) {
+            out.writeNumber(~(container.form().ordinal() << FLAG_BITS
+                    | (container.readOnly() ? READ_ONLY : 0)
+                    | (marked ? HAS_NULL : 0)));
+            if (container.form().isSorted()) {
+                out.writeNumber(comparators
+                        .number(container.comparator())
+                        .orElseThrow(() -> new ProtocolException("in a " + type + ", " + Comparators.UNNUMBERED)));
+            }
+        }
+        out.writeNumber(parts.length / elements.length);
+        for (int i = 0; i < parts.length; i++) {
+            if (marked) {
+                out.writeByte(parts[i] == null ? 0 : 1);
+            }
+            if (!marked || parts[i] != null) {
+                elements[i % elements.length].write(parts[i], out);
+            }
+        }
+    }
+
+    @Override
+    public Object read(ByteReader in) {
+        in.enter();
+        long first = in.readNumber();
+        Container container = implied;
+        boolean hasForm = first < 0 && ~first >> FLAG_BITS < FORMS.size();
+        if (hasForm) {
+            Form form = FORMS.get((int) ~first >> FLAG_BITS);
+            container = new Container(
+                    form,
+                    (~first & READ_ONLY) != 0,
+                    form.isSorted()
+                            ? comparators.all().get((int)
+                                    in.readNumber(0, comparators.all().size() - 1L))
+                            : null);
+        }
+        boolean marked = hasForm && (~first & HAS_NULL) != 0;
+        // it grows with what is read, and not with what is announced
+        List<@Nullable Object> parts = new ArrayList<>();
+        for (int left = in.length(hasForm ? in.readNumber() : first); left > 0; left--) {
+            for (ValueCodec element : elements) {
+                parts.add(marked && in.readChoice(1) == 0 ? null : element.read(in));
+            }
+        }
+        in.leave();
+        try {
+            return type.kind() == Kind.ARRAY
+                    ? Parts.make(type, parts.toArray())
+                    : container.makeExactly(type, parts.toArray());
+        } catch (IllegalArgumentException e) {
+            throw new MalformedException("no " + type + " can be made of what was read", e);
+        }
+    }
+}
