@@ -223,6 +223,7 @@ public final class ExploreCommand implements Command {
             Class<?> type = Protocols.find(name, path);
             Protocol<?> protocol = Protocols.make(type, parameters.values(type, group.n), group.n);
             Protocols.noteOverridden(protocol, console);
+            Protocols.warnOfHashOrder(protocol, console);
             if (!protocol.inputs().isKnown()) {
                 throw new InputException("inputs of " + protocol.name() + " are of "
                         + protocol.inputs().type() + ", which cannot be made up; exploring takes integers, booleans,"

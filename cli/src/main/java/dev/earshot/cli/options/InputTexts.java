@@ -4,6 +4,7 @@ import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Words;
 import dev.earshot.specs.lockstep.Inputs;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.types.Scope;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +19,11 @@ public final class InputTexts {
      */
     public static List<Object> parse(String inputs, Protocol<?> protocol, int n) {
         try {
-            List<Object> values = inputs == null ? defaults(protocol, n) : parse(inputs, protocol.inputs(), n);
+            List<Object> values = inputs == null
+                    ? defaults(protocol, n)
+                    : protocol.inputs().isReadable()
+                            ? parse(inputs, protocol.inputs(), n)
+                            : composite(inputs, protocol, n);
             protocol.requireGiven(values);
             return values;
         } catch (IllegalArgumentException e) {
@@ -26,12 +31,31 @@ public final class InputTexts {
         }
     }
 
-    private static List<Object> parse(String inputs, Inputs type, int n) {
-        String[] texts = inputs.split(",", -1);
-        if (texts.length != n) {
-            throw new InputException("--inputs " + inputs + " has " + Words.count(texts.length, "value") + " for "
+    private static List<Object> composite(String inputs, Protocol<?> protocol, int n) {
+        List<Object> values;
+        try {
+            values = ValueText.parseAll(inputs, Scope.of(protocol.type()).input(), n);
+        } catch (IllegalArgumentException e) {
+            String example = protocol.inputs().isKnown()
+                    ? "; one input looks like "
+                            + ValueText.of(protocol.someInputs(n).get(0))
+                    : "";
+            throw new InputException("--inputs " + inputs + ": " + e.getMessage() + example, e);
+        }
+        requireCount(inputs, values.size(), n);
+        return values;
+    }
+
+    private static void requireCount(String inputs, int count, int n) {
+        if (count != n) {
+            throw new InputException("--inputs " + inputs + " has " + Words.count(count, "value") + " for "
                     + Words.count(n, "process") + "; give one for each of p0 to p" + (n - 1));
         }
+    }
+
+    private static List<Object> parse(String inputs, Inputs type, int n) {
+        String[] texts = inputs.split(",", -1);
+        requireCount(inputs, texts.length, n);
         List<Object> values = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             try {

@@ -26,6 +26,7 @@ public final class ProtocolOptions {
         Class<?> type = Protocols.find(name, classPath.get(console));
         Protocol<?> protocol = Protocols.make(type, parameters.values(type, n), n);
         Protocols.noteOverridden(protocol, console);
+        Protocols.warnOfHashOrder(protocol, console);
         return protocol;
     }
 }

@@ -6,10 +6,12 @@ import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.runtime.notation.Nearest;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.loading.ClassOrigin;
 import dev.earshot.specs.loading.LooseSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.order.HashOrder;
 import dev.earshot.verifier.launch.Launcher;
 import dev.earshot.verifier.launch.ShellWords;
 import java.util.LinkedHashMap;
@@ -141,6 +143,15 @@ public final class Protocols {
     public static void noteOverridden(Protocol<?> protocol, Console console) {
         if (!ClassOrigin.isOfCatalogue(protocol.type())) {
             Wording.replaced(protocol).forEach(note -> console.err().println("note: " + note));
+        }
+    }
+
+    /** Warns on standard error if a user's algorithm is seen to run differently in another JVM. */
+    public static void warnOfHashOrder(Protocol<?> protocol, Console console) {
+        // a revision may say that the code has side effects
+        RoundProcess.Revision revision = protocol.type().getAnnotation(RoundProcess.Revision.class);
+        if (!ClassOrigin.isOfCatalogue(protocol.type()) && (revision == null || revision.compareBehaviour())) {
+            HashOrder.warning(protocol).ifPresent(warning -> console.err().println("warning: " + warning));
         }
     }
 

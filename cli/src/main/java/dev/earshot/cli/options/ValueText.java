@@ -1,29 +1,33 @@
-package dev.earshot.cli.ui.worker;
+package dev.earshot.cli.options;
 
 import dev.earshot.cli.console.InputException;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.Kind;
-import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Comparators;
+import dev.earshot.specs.values.Container;
+import dev.earshot.specs.values.Parts;
+import dev.earshot.specs.values.ValueNames;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Writes values as a user types them, and reads them back: {@code 3}, {@code -}, {@code p1}, {@code {0,2}},
- * {@code [1, 2]}, {@code "text"}, {@code Vote[x=1, ts=0]}. An author's {@code toString} is not used.
+ * {@code [1, 2]}, {@code {p0=1}}, {@code tree-set{1, 2}},
+ * {@code "text"}, {@code Vote[x=1, ts=0]}. An author's {@code toString} is not used.
  */
-final class ValueText {
+@NullMarked
+public final class ValueText {
+    private static final int DEEPEST = 256;
     private static final Pattern WORD = Pattern.compile("[^\\s,=\\[\\]{}\"]+");
 
     /** Null in place of an {@code Optional}, where {@code -} is the empty one. */
@@ -31,38 +35,60 @@ final class ValueText {
 
     private final String text;
     private final int n;
+    private final Comparators comparators;
     private int at;
+    private int depth;
 
-    private ValueText(String text, int n) {
+    private ValueText(String text, int n, Comparators comparators) {
+        this.comparators = comparators;
         this.text = text;
         this.n = n;
     }
 
     /** The value of a field of this type. */
-    static String of(@Nullable Object value, Class<?> declared) {
-        return value == null && declared == Optional.class ? NO_OPTIONAL : of(value);
+    public static String of(@Nullable Object value, Class<?> declared, Comparators comparators) {
+        return value == null && isOption(Kind.of(declared)) ? NO_OPTIONAL : of(value, comparators);
     }
 
-    static String of(@Nullable Object value) {
+    private static boolean isOption(Kind kind) {
+        return kind == Kind.OPTIONAL || kind == Kind.OPTIONAL_NUMBER;
+    }
+
+    /** The text of a value. */
+    public static String of(@Nullable Object value) {
+        return of(value, Comparators.STANDARD);
+    }
+
+    /** The same, where sorted collections may have these comparators. */
+    public static String of(@Nullable Object value, Comparators comparators) {
         if (value == null) {
             return "-";
         }
-        if (value instanceof List<?> items) {
-            return items.stream().map(ValueText::of).collect(Collectors.joining(", ", "[", "]"));
+        if (Parts.isComposite(value)) {
+            boolean named = Container.isOne(value) && !Container.of(value).isUsual();
+            return (named ? Container.of(value).name(comparators) : "")
+                    + ValueNames.byParts(value, ", ", part -> of(part, comparators));
         }
         return switch (Kind.of(value.getClass())) {
-            case OPTIONAL -> of(((Optional<?>) value).orElse(null));
-            case PID_MAP -> of(((PidMap<?>) value).values());
             case ENUM -> ((Enum<?>) value).name();
             case STRING, CHAR -> '"' + value.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
-            case RECORD -> {
-                RecordClass type = RecordClass.of(value.getClass());
-                yield IntStream.range(0, type.size())
-                        .mapToObj(i -> type.name(i) + "=" + of(type.get(value, i)))
-                        .collect(Collectors.joining(", ", value.getClass().getSimpleName() + "[", "]"));
-            }
             default -> value.toString();
         };
+    }
+
+    /**
+     * The values in a text that separates them by commas.
+     *
+     * @throws IllegalArgumentException if it is no such text
+     */
+    static List<@Nullable Object> parseAll(String text, ValueType type, int n) {
+        ValueText reader = new ValueText(text, n, Comparators.STANDARD);
+        List<@Nullable Object> values = new ArrayList<>();
+        do {
+            values.add(reader.value(type));
+        } while (reader.skip(','));
+        reader.require(reader.at == text.length(), "a comma or the end");
+        return values;
     }
 
     /**
@@ -71,8 +97,8 @@ final class ValueText {
      * @param what names the value in an error, as in {@code the input of p0}
      * @throws InputException if the text denotes none
      */
-    static @Nullable Object parse(String text, ValueType type, int n, String what) {
-        ValueText reader = new ValueText(text, n);
+    public static @Nullable Object parse(String text, ValueType type, int n, Comparators comparators, String what) {
+        ValueText reader = new ValueText(text, n, comparators);
         try {
             Object value = reader.value(type);
             reader.require(text.substring(reader.at).isBlank(), "the end");
@@ -83,12 +109,19 @@ final class ValueText {
     }
 
     private @Nullable Object value(ValueType type) {
+        require(++depth <= DEEPEST, "at most " + DEEPEST + " levels of nesting");
+        Object value = byKind(type);
+        depth--;
+        return value;
+    }
+
+    private @Nullable Object byKind(ValueType type) {
         int before = at;
         if (!type.raw().isPrimitive() && word().equals("-")) {
-            return type.kind() == Kind.OPTIONAL ? Optional.empty() : null;
+            return isOption(type.kind()) ? Parts.make(type, new Object[0]) : null;
         }
         at = before;
-        if (type.kind() == Kind.OPTIONAL && word().equals(NO_OPTIONAL)) {
+        if (isOption(type.kind()) && word().equals(NO_OPTIONAL)) {
             return null;
         }
         at = before;
@@ -102,13 +135,13 @@ final class ValueText {
             case CHAR -> character();
             case PID -> pid();
             case PID_SET -> PidSet.of(items('{', '}', this::pid).toArray(Pid[]::new));
-            case OPTIONAL -> Optional.of(present(type.content()));
-            case LIST -> items('[', ']', () -> present(type.content()));
+            case OPTIONAL, OPTIONAL_NUMBER -> Parts.make(type, new Object[] {present(type.content())});
+            case LIST, SET, MAP, COLLECTION, ARRAY -> container(type);
             case PID_MAP -> map(type);
-            case ENUM, RECORD -> named(List.of(type));
+            case ENUM, RECORD, OBJECT -> named(List.of(type));
             case SEALED -> named(type.alternatives());
             case VOID -> oneOf(List.of("-"));
-            case OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, MAP, OTHER -> {
+            case OTHER -> {
                 if (!type.raw().isAssignableFrom(Integer.class)) {
                     throw new IllegalArgumentException("values of " + type + " cannot be read from text");
                 }
@@ -174,6 +207,27 @@ final class ValueText {
         return Pid.of(Integer.parseInt(index));
     }
 
+    private Object container(ValueType type) {
+        String form = type.kind() == Kind.ARRAY ? "" : word();
+        boolean isSet = type.kind() == Kind.SET || (type.kind() == Kind.COLLECTION && text.startsWith("{", at));
+        String brackets = isSet || type.kind() == Kind.MAP ? "{}" : "[]";
+        require(skip(brackets.charAt(0)), brackets.substring(0, 1));
+        List<@Nullable Object> parts = new ArrayList<>();
+        while (!skip(brackets.charAt(1))) {
+            require(parts.isEmpty() || skip(','), "a comma or " + brackets.charAt(1));
+            parts.add(value(type.content()));
+            if (type.kind() == Kind.MAP) {
+                require(skip('='), "=");
+                parts.add(value(type.arguments().get(1)));
+            }
+        }
+        if (type.kind() == Kind.ARRAY) {
+            return Parts.make(type, parts.toArray());
+        }
+        return (form.isEmpty() ? Container.defaultOf(type, isSet) : Container.named(form, comparators))
+                .makeExactly(type, parts.toArray());
+    }
+
     private Object map(ValueType type) {
         List<Object> values = items('[', ']', () -> present(type.content()));
         require(values.size() == n, "a value for each of " + n + " processes");
@@ -185,7 +239,7 @@ final class ValueText {
         List<String> names = new ArrayList<>();
         List<Supplier<Object>> readers = new ArrayList<>();
         for (ValueType type : types) {
-            if (type.kind() == Kind.RECORD) {
+            if (type.kind() == Kind.RECORD || type.kind() == Kind.OBJECT) {
                 names.add(type.raw().getSimpleName());
                 readers.add(() -> record(type));
             }
@@ -210,11 +264,7 @@ final class ValueText {
             parts[i] = value(component.type());
         }
         require(skip(']'), "]");
-        try {
-            return RecordClass.of(type.raw()).make(parts);
-        } catch (RecordClass.Rejected e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
+        return Parts.make(type, parts);
     }
 
     private <T> List<T> items(char open, char close, Supplier<T> item) {

@@ -95,6 +95,7 @@ public final class ReplayCommand extends Question {
                         + "; say with --classpath where it is"));
         Protocol<?> protocol = Protocols.make(type, recorded.parameters(), recorded.n());
         Protocols.noteOverridden(protocol, console);
+        Protocols.warnOfHashOrder(protocol, console);
         return replayed(console, protocol, recorded.decode(protocol), recorded.migration(protocol));
     }
 

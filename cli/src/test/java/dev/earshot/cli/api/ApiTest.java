@@ -27,6 +27,10 @@ class ApiTest {
     private static final SortedMap<String, ApiType> API =
             TODAY.of(Source.api().stream().map(Source::name).toList());
 
+    static {
+        Source.api().forEach(source -> source.internalMembers().forEach(API::remove));
+    }
+
     /** Words in the documents that name a type of the JDK or of an algorithm, and an internal type by chance. */
     private static final Set<String> HOMONYMS = Set.of("Flow", "Leaf", "Message", "Path", "Unreadable", "View");
 

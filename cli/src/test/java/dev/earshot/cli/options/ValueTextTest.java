@@ -1,4 +1,4 @@
-package dev.earshot.cli.ui.worker;
+package dev.earshot.cli.options;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,7 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Comparators;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,7 @@ class ValueTextTest {
             Integer none) {}
 
     private static Object parsed(String text, Class<?> type) {
-        return ValueText.parse(text, ValueType.of(type), 2, "it");
+        return ValueText.parse(text, ValueType.of(type), 2, Comparators.STANDARD, "it");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.earshot.verifier.explore;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Domains;
+import dev.earshot.specs.types.Scope;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
@@ -76,6 +77,9 @@ public final class Notes {
         }
         if (!options.dropped().isEmpty() && !done.plan().setup().terminations().isEmpty()) {
             notes.add("the good rounds of a termination still satisfy all assumptions");
+        }
+        if (Scope.of(done.plan().setup().protocol().type()).input().isMutable()) {
+            notes.add("only small inputs were tried: at most 2 elements in a list, map or array, and 6 in a set");
         }
         if (done.plan().setup().protocol().isAltered()) {
             notes.add("a message may be altered into any other that can be made of the values tried"

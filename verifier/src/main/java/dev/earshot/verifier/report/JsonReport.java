@@ -12,6 +12,8 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StateFields;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Everything that is known, as {@code report.schema.json} describes it. */
 final class JsonReport {
@@ -302,8 +305,8 @@ final class JsonReport {
         if (value == null) {
             return NODES.nullNode();
         }
-        if (value instanceof Optional<?> option) {
-            return value(option.orElse(null));
+        if (value instanceof Optional<?> || Kind.of(value.getClass()) == Kind.OPTIONAL_NUMBER) {
+            return value(Stream.of(Parts.of(value)).findAny().orElse(null));
         }
         if (value instanceof Boolean bool) {
             return NODES.booleanNode(bool);

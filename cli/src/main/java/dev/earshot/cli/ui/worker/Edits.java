@@ -3,6 +3,7 @@ package dev.earshot.cli.ui.worker;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.options.ParameterOption;
 import dev.earshot.cli.options.Protocols;
+import dev.earshot.cli.options.ValueText;
 import dev.earshot.cli.ui.worker.Draft.Coin;
 import dev.earshot.cli.ui.worker.Draft.Round;
 import dev.earshot.cli.ui.worker.Draft.Start;

@@ -1,6 +1,7 @@
 package dev.earshot.cli.ui.worker;
 
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.options.ValueText;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
@@ -14,6 +15,7 @@ import dev.earshot.specs.lockstep.RecordedCoins.Toss;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.types.Scope;
+import dev.earshot.specs.values.Comparators;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,7 +45,8 @@ final class Loaded {
         this.scope = Scope.of(protocol.type());
         List<Object> inputs = new ArrayList<>();
         for (int p = 0; p < draft.n(); p++) {
-            inputs.add(ValueText.parse(draft.inputs().get(p), scope.input(), draft.n(), "the input of p" + p));
+            inputs.add(ValueText.parse(
+                    draft.inputs().get(p), scope.input(), draft.n(), comparators(protocol), "the input of p" + p));
             protocol.inputs().requireNoNull(inputs.get(p));
         }
         this.setup = new Schedule(
@@ -63,6 +66,10 @@ final class Loaded {
                                 states(start.now(), inputs))));
     }
 
+    private static Comparators comparators(Protocol<?> protocol) {
+        return Comparators.of(protocol::make, protocol.fields().fields());
+    }
+
     /** A field that the class has gained since starts as {@code init} leaves it. */
     private List<List<Object>> states(List<Map<String, String>> texts, List<Object> inputs) {
         List<List<Object>> states = new ArrayList<>();
@@ -74,7 +81,12 @@ final class Loaded {
                 values.add(
                         text == null
                                 ? Lockstep.start(protocol, inputs).values()[p][values.size()]
-                                : ValueText.parse(text, scope.field(field), draft.n(), name + " of p" + p));
+                                : ValueText.parse(
+                                        text,
+                                        scope.field(field),
+                                        draft.n(),
+                                        comparators(protocol),
+                                        name + " of p" + p));
             }
             states.add(values);
         }
@@ -89,8 +101,9 @@ final class Loaded {
         for (HeardOfSets sets : schedule.rounds()) {
             Map<Integer, String> lies = new HashMap<>();
             sets.altered()
-                    .forEach(lie ->
-                            lies.put(lie.receiver().index() * n + lie.sender().index(), ValueText.of(lie.message())));
+                    .forEach(lie -> lies.put(
+                            lie.receiver().index() * n + lie.sender().index(),
+                            ValueText.of(lie.message(), comparators(protocol))));
             rounds.add(new Draft.Round(Draft.Round.of(sets).matrix(), lies));
         }
         return new Draft(
@@ -119,7 +132,8 @@ final class Loaded {
             Map<String, String> fields = new HashMap<>();
             for (int i = 0; i < state.size(); i++) {
                 Class<?> declared = protocol.fields().fields().get(i).getType();
-                fields.put(protocol.fields().names().get(i), ValueText.of(state.get(i), declared));
+                fields.put(
+                        protocol.fields().names().get(i), ValueText.of(state.get(i), declared, comparators(protocol)));
             }
             texts.add(Map.copyOf(fields));
         }
@@ -226,7 +240,8 @@ final class Loaded {
     /** A message of this round, counted from 0. */
     Object lie(int round, String text) {
         Class<?> kind = protocol.rounds().get(round % protocol.rounds().size());
-        Object lie = ValueText.parse(text, scope.message(kind), draft.n(), "a message of " + kind.getSimpleName());
+        Object lie = ValueText.parse(
+                text, scope.message(kind), draft.n(), comparators(protocol), "a message of " + kind.getSimpleName());
         if (lie == null || Content.holdsNull(lie)) {
             throw new InputException("a message cannot be '" + text + "': it is or holds null; lose it instead");
         }

@@ -1,5 +1,6 @@
 package dev.earshot.cli.ui.worker;
 
+import dev.earshot.cli.options.ValueText;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.diagram.Cell;

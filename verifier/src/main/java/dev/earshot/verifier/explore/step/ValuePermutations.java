@@ -1,17 +1,20 @@
 package dev.earshot.verifier.explore.step;
 
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +36,9 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
     private final Map<Object, Integer> places = new HashMap<>();
 
     private final Map<Class<?>, ValueType> records = new HashMap<>();
+    /** The permuted objects of the state or message at hand, so that aliases stay aliases. */
+    private final Map<Object, Object> images = new IdentityHashMap<>();
+
     private final ValueType[] fields;
     private final int[][] permutations;
     /** By permutation and local state, one more than the number of the permuted local state, 0 if not known. */
@@ -83,6 +89,7 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
             moved[permutation] = known;
         }
         if (known[local] == 0) {
+            images.clear();
             Object[] values = locals.values(local).clone();
             for (int f = 0; f < values.length; f++) {
                 values[f] = permuted(permutation, values[f], fields[f]);
@@ -94,9 +101,12 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
 
     /** The message with its values permuted. */
     Object message(int permutation, Object message) {
-        return message instanceof Record || message instanceof Optional<?>
-                ? permuted(permutation, message, UNKNOWN)
-                : input(permutation, message);
+        images.clear();
+        return ofUnknownType(permutation, message);
+    }
+
+    private Object ofUnknownType(int permutation, Object message) {
+        return Parts.isComposite(message) ? permuted(permutation, message, UNKNOWN) : input(permutation, message);
     }
 
     /** An input under the permutation; another object as it is. */
@@ -121,7 +131,26 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
         if (value instanceof Record) {
             return permutedRecord(permutation, value);
         }
+        if (type.kind() != Kind.VARIABLE && Parts.isComposite(value) && !(value instanceof PidMap<?>)) {
+            return permutedParts(permutation, value, type);
+        }
         return type.kind() == Kind.VARIABLE ? input(permutation, value) : value;
+    }
+
+    /** The elements of a message, whose type is not known here, are taken to be values. */
+    private Object permutedParts(int permutation, Object value, ValueType declared) {
+        if (!images.containsKey(value)) {
+            boolean isObject = Kind.of(value.getClass()) == Kind.OBJECT;
+            ValueType type = isObject ? records.computeIfAbsent(value.getClass(), ValueType::of) : declared;
+            Object[] parts = Parts.of(value);
+            for (int i = 0; i < parts.length; i++) {
+                parts[i] = type.kind() != Kind.OTHER
+                        ? permuted(permutation, parts[i], Parts.type(type, i))
+                        : ofUnknownType(permutation, parts[i]);
+            }
+            images.put(value, Parts.like(value, parts));
+        }
+        return images.get(value);
     }
 
     /** Whatever a type parameter of the record's class stands for is taken to be a value. */
