@@ -28,7 +28,7 @@ class ApiTest {
             TODAY.of(Source.api().stream().map(Source::name).toList());
 
     static {
-        Source.api().forEach(source -> source.internalMembers().forEach(API::remove));
+        Source.api().forEach(source -> source.internalMembers().forEach(API.keySet()::remove));
     }
 
     /** Words in the documents that name a type of the JDK or of an algorithm, and an internal type by chance. */

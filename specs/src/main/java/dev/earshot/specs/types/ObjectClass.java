@@ -45,7 +45,7 @@ public final class ObjectClass {
                 }
             }
         }
-        canChange = assignable || !links.isEmpty() ? Boolean.TRUE : null;
+        canChange = (assignable || !links.isEmpty()) ? Boolean.TRUE : null;
     }
 
     /**
@@ -62,6 +62,9 @@ public final class ObjectClass {
         Scope scope = Scope.of(process);
         List<ValueType> shared = new ArrayList<>(List.of(scope.input(), scope.output()));
         for (Class<?> owner : process.getNestMembers()) {
+            if (!owner.getName().startsWith(process.getName())) {
+                continue;
+            }
             for (Field field : owner.getDeclaredFields()) {
                 boolean isConstant = Modifier.isFinal(field.getModifiers())
                         && field.getType() == type
