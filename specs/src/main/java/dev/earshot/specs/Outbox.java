@@ -3,7 +3,7 @@ package dev.earshot.specs;
 import java.util.Arrays;
 
 /**
- * Takes what a process sends in one round: at most one call, no null message.
+ * Takes what a process sends in one round: at most one message to each process, and no null.
  *
  * @param <M> the messages of the round
  */
@@ -17,9 +17,9 @@ public interface Outbox<M> {
     void broadcast(M message);
 
     /**
-     * Sends the message to one process.
+     * Sends the message to one process. Further calls may address others.
      *
-     * @throws IllegalStateException if this process has sent in this round already
+     * @throws IllegalStateException if this process has sent to it in this round already
      * @throws NullPointerException if the destination or the message is null
      */
     void send(Pid to, M message);
@@ -73,6 +73,10 @@ public interface Outbox<M> {
 
         @Override
         public void send(Pid destination, M message) {
+            if (to != NOBODY && destination != null && destination.index() < n && to(destination.index()) == null) {
+                sendAlso(destination.index(), checked(message));
+                return;
+            }
             // the call counts as the one of this round, also if it is refused
             begin(ALL);
             if (destination == null) {
@@ -86,6 +90,16 @@ public interface Outbox<M> {
             this.message = checked(message);
         }
 
+        private void sendAlso(int destination, M further) {
+            each = each == null ? new Object[n] : each;
+            if (to >= 0) {
+                each[to] = message;
+            }
+            to = EACH;
+            message = null;
+            each[destination] = further;
+        }
+
         @Override
         public void sendEach(Term<Pid, M> messages) {
             each = each == null ? new Object[n] : each;
@@ -97,8 +111,9 @@ public interface Outbox<M> {
 
         private void begin(int kind) {
             if (to != NOBODY) {
-                throw new IllegalStateException("a second send in one round; a process sends at most once per round:"
-                        + " use sendEach(q -> …) for different messages to different processes");
+                throw new IllegalStateException(
+                        "a second send in one round; a process sends at most once to each process:"
+                                + " use sendEach(q -> …) for different messages to different processes");
             }
             to = kind;
         }

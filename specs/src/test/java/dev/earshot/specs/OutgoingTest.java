@@ -62,12 +62,26 @@ class OutgoingTest {
     }
 
     @Test
+    void several_processes_can_be_sent_one_message_each() {
+        out.send(Pid.of(2), 5);
+        out.send(Pid.of(0), 6);
+
+        assertThat(sent()).containsExactly(6, null, 5);
+        assertThat(out.onlyDestination()).isEqualTo(-1);
+        assertThatThrownBy(() -> out.send(Pid.of(2), 7)).isInstanceOf(IllegalStateException.class);
+        out.clear();
+        out.send(Pid.of(1), 1);
+        out.send(Pid.of(2), 2);
+        assertThat(sent()).containsExactly(null, 1, 2);
+    }
+
+    @Test
     void a_second_send_is_refused() {
         out.broadcast(1);
         assertThatThrownBy(() -> out.send(Pid.of(0), 2))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage(
-                        "a second send in one round; a process sends at most once per round: use sendEach(q -> …) for"
+                        "a second send in one round; a process sends at most once to each process: use sendEach(q -> …) for"
                                 + " different messages to different processes");
         assertThatThrownBy(() -> out.broadcast(2)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> out.sendEach(q -> 2)).isInstanceOf(IllegalStateException.class);

@@ -93,6 +93,16 @@ final class Outbound {
         return out.isSilent() || only >= 0 && receivers.contains(only);
     }
 
+    /** Whether some process gets no message in the current round. */
+    boolean omitsSome() {
+        for (int q = 0; !out.isBroadcast() && q < n; q++) {
+            if (out.to(q) == null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Sends the other processes what the current round has for them. */
     void transmit(Effects effects, SenderStatus progress) {
         int only = out.onlyDestination();
@@ -107,8 +117,9 @@ final class Outbound {
             }
         } else {
             for (int q = 0; q < n; q++) {
-                if (q != self) {
-                    effects.send(q, round, progress, sent(out, q));
+                Object payload = sent(out, q);
+                if (q != self && payload != null) {
+                    effects.send(q, round, progress, payload);
                 }
             }
         }

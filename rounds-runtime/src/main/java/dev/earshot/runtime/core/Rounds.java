@@ -359,7 +359,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         if (toOthers) {
             outbound.transmit(effects, afterwards.progress(round));
-            if (announce && !waits() && context.n > 1 && (out.isSilent() || out.onlyDestination() >= 0)) {
+            if (announce && !waits() && context.n > 1 && outbound.omitsSome()) {
                 effects.presence(round, afterwards.progress(round));
             }
         }

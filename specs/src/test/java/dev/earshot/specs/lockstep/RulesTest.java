@@ -130,7 +130,7 @@ class RulesTest {
         assertThrown(
                 List.of(0, 2),
                 "Sending.Only.send of p1 in round 1 threw IllegalStateException: a second send in one round; a process"
-                        + " sends at most once per round: use sendEach(q -> …) for different messages to different processes");
+                        + " sends at most once to each process: use sendEach(q -> …) for different messages to different processes");
         assertThrown(
                 List.of(0, 3),
                 "Sending.Only.send of p1 in round 1 threw NullPointerException: a null message; send nothing, or a message"
