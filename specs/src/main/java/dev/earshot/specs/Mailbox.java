@@ -6,6 +6,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
  * What a process received in one round: at most one message from each process it heard of.
@@ -495,6 +497,11 @@ public final class Mailbox<M> implements Iterable<M> {
                 return message;
             }
         };
+    }
+
+    /** The messages as a stream, in the order of their senders. */
+    public Stream<M> stream() {
+        return StreamSupport.stream(spliterator(), false);
     }
 
     /** The messages by sender, as in {@code {p0: 3, p2: 1}}. */

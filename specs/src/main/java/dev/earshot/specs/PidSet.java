@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** An immutable set of processes, of any size; iterates in the order of the indices. */
 public final class PidSet implements Iterable<Pid> {
@@ -197,6 +199,11 @@ public final class PidSet implements Iterable<Pid> {
                 return pid;
             }
         };
+    }
+
+    /** The processes as a stream, in ascending order. */
+    public Stream<Pid> stream() {
+        return StreamSupport.stream(spliterator(), false);
     }
 
     @Override

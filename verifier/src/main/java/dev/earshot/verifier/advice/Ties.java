@@ -4,6 +4,7 @@ import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
@@ -31,6 +32,7 @@ final class Ties {
         for (MailboxOperator operator : round.operators()) {
             boolean isOfMaximum = operator.kind() == MailboxOperator.Kind.ARG_MAX;
             if ((isOfMaximum || operator.kind() == MailboxOperator.Kind.ANY)
+                    && operator.sender().sort() == Sort.PID
                     && model.structure().functions().contains(operator.function())) {
                 Optional<String> tie = tie(operator, round, model, 0, Map.of());
                 if (tie.isPresent()

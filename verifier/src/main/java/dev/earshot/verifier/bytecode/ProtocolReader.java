@@ -13,6 +13,8 @@ import dev.earshot.verifier.bytecode.interpretation.Constants;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.interpretation.Target;
+import dev.earshot.verifier.bytecode.iteration.Iterations;
+import dev.earshot.verifier.bytecode.iteration.Operators;
 import dev.earshot.verifier.bytecode.values.Fitting;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Path;
@@ -71,6 +73,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         this.protocol = protocol;
         this.host = host;
         this.machine = machine;
+        machine.iteration = new Iterations();
         this.model = machine.model;
         this.output = new Output(machine, protocol.type());
         this.enough = new Enough(machine, protocol.type());
@@ -318,6 +321,9 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         ClassFiles.Code update = run(
                 round.getClass(), "update", UPDATE, List.of(machine.constants.of(round), Val.Mailbox.RECEIVED), heap);
         List<Datum> values = values(heap, p, update);
+        if (!machine.target.tentative.isEmpty()) {
+            Operators.prune(machine.target, values);
+        }
         defined.addAll(machine.target.defined);
         List<MailboxOperator> operators = machine.target.operators;
         List<Coin> coins = machine.target.coins;

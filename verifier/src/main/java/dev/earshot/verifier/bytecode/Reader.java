@@ -14,6 +14,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Constructors;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
+import dev.earshot.verifier.bytecode.iteration.Iterations;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.transition.CodePlace;
@@ -80,6 +81,7 @@ public final class Reader {
                     .process();
             Refusals ignored = new Refusals(new SourceLines(List.of()));
             Machine machine = new Machine(new Model(protocol, sample, false), ignored, Meanings::of);
+            machine.iteration = new Iterations();
             return Constructors.invariants(machine, system.variables());
         });
     }

@@ -8,6 +8,7 @@ import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.formula.MailboxOperator.Tie;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -93,6 +94,7 @@ public final class Runs {
             RoundRelation relation = system.rounds().get(round % system.rounds().size());
             List<Labelled> firsts = relation.operators().stream()
                     .filter(it -> it.kind() == MailboxOperator.Kind.ANY || it.kind() == MailboxOperator.Kind.ARG_MAX)
+                    .filter(it -> Tie.of(it) != Tie.UNKNOWN)
                     .map(Runs::takesFirst)
                     .toList();
             choices.add(new Unrolling.Step(relation.name(), firsts, phase(round)));
@@ -109,8 +111,9 @@ public final class Runs {
         Term isEligible = choice.kind() == MailboxOperator.Kind.ANY
                 ? choice.key()
                 : Terms.eq(choice.key(), Rewriting.substitute(choice.key(), sender, choice.result()));
-        Term isNoEarlier =
-                Terms.le(Terms.apply(Function.POSITION, choice.result()), Terms.apply(Function.POSITION, sender));
+        Term taken = Terms.apply(Function.POSITION, choice.result());
+        Term other = Terms.apply(Function.POSITION, sender);
+        Term isNoEarlier = Tie.of(choice) == Tie.FIRST ? Terms.le(taken, other) : Terms.le(other, taken);
         return new Labelled(
                 choice.function().name() + " takes the first",
                 Terms.forAll(

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.formula;
 
+import dev.earshot.specs.api.Internal;
 import java.util.List;
 
 /**
@@ -12,10 +13,11 @@ import java.util.List;
  * @param kind the operation
  * @param function its result; the arguments are the receivers
  * @param receivers the variables that stand for the function's arguments, of which the first is the receiver
- * @param sender the variable that stands for the sender, of sort PID
+ * @param sender the variable that stands for the sender, or for the element of a finite set
  * @param member of sort BOOL, over receivers and sender
  * @param key over receivers and sender: the value compared; for {@code ANY} the condition
- * @param rank of sort INT, over receivers: which key {@code SMALLEST} gives; 1 for the others
+ * @param rank of sort INT, over receivers: which key {@code SMALLEST} gives; for a choice, whether the code takes the
+ *     lowest sender (1), the highest (-1) or any (0); 1 for the others
  */
 public record MailboxOperator(
         Kind kind, Function function, List<Var> receivers, Var sender, Term member, Term key, Term rank) {
@@ -37,18 +39,58 @@ public record MailboxOperator(
         ANY
     }
 
+    /**
+     * Which of several eligible senders the running code takes. A proof allows each of them. An operator that chooses keeps
+     * this as its rank.
+     *
+     * @hidden
+     */
+    @Internal
+    public enum Tie {
+        /** The lowest. */
+        FIRST(1),
+        /** The highest. */
+        LAST(-1),
+        /** Any, as in a hash table. */
+        UNKNOWN(0);
+
+        private final int rank;
+
+        Tie(int rank) {
+            this.rank = rank;
+        }
+
+        /** The tie of an operator; {@code FIRST} if it does not choose. */
+        public static Tie of(MailboxOperator operator) {
+            if (operator.kind() == Kind.SMALLEST || operator.rank().equals(FIRST.rank())) {
+                return FIRST;
+            }
+            return operator.rank().equals(LAST.rank()) ? LAST : UNKNOWN;
+        }
+
+        /** The rank of an operator that chooses so. */
+        public Term rank() {
+            return Terms.integer(rank);
+        }
+
+        /** The tie in the opposite order. */
+        public Tie reversed() {
+            return this == UNKNOWN ? this : this == FIRST ? LAST : FIRST;
+        }
+    }
+
     /** The operator of these parts. */
     public MailboxOperator {
         receivers = List.copyOf(receivers);
         Terms.require(Sort.BOOL, member, "the mailbox of " + function.name());
-        Terms.require(Sort.PID, sender, "the sender of " + function.name());
+
         Terms.require(Sort.INT, rank, "the rank of " + function.name());
         if (!receivers.containsAll(rank.free())) {
             throw new IllegalArgumentException(
                     "the rank " + rank + " speaks of others than the receivers " + receivers);
         }
         boolean givesProcess = kind == Kind.ARG_MAX || kind == Kind.ANY;
-        Sort result = givesProcess ? Sort.PID : key.sort();
+        Sort result = givesProcess ? sender.sort() : key.sort();
         if (!function.result().equals(result) || function.role() != Role.OPERATOR) {
             throw new IllegalArgumentException(
                     kind + " with keys of sort " + key.sort() + " is an operator with result " + result

@@ -86,7 +86,7 @@ public final class Premises {
     List<Labelled> processes() {
         List<Labelled> premises = new ArrayList<>();
         premises.add(new Labelled("there are processes", Terms.ge(Terms.n(), Terms.integer(1))));
-        if (speaksOf(Function.NUMBER)) {
+        if (spoken.computeIfAbsent(Function.NUMBER, it -> system.speaksOf(it) || isInCode(it))) {
             premises.add(new Labelled("processes have different numbers", numbered));
         }
         return premises;
@@ -216,6 +216,17 @@ public final class Premises {
 
     private boolean speaksOf(Function function) {
         return spoken.computeIfAbsent(function, system::speaksOf);
+    }
+
+    private boolean isInCode(Function function) {
+        List<Term> terms = new ArrayList<>();
+        system.initial().updates().forEach(update -> terms.add(update.value()));
+        for (RoundRelation round : system.rounds()) {
+            round.updates().forEach(update -> terms.add(update.value()));
+            round.defined().forEach(each -> terms.add(each.condition()));
+            round.operators().forEach(each -> terms.addAll(List.of(each.member(), each.key(), each.rank())));
+        }
+        return terms.stream().anyMatch(term -> Rewriting.functions(term).contains(function));
     }
 
     private static boolean speaksOfStart(Term term) {

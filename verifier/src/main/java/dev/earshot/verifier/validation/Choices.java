@@ -3,9 +3,9 @@ package dev.earshot.verifier.validation;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.formula.MailboxOperator.Tie;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
-import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Gives operators the results that the code gets, and coins the outcomes that it is given. */
 final class Choices {
@@ -34,6 +35,9 @@ final class Choices {
     private final int[] tossed;
     private final Set<Function> pending = new HashSet<>();
     private Structure structure;
+    private Value searched;
+    private int attempt;
+    private long combinations = 1;
 
     /** @param process the variable for the process that executes the code */
     Choices(Var process, List<Coin> coins, World world) {
@@ -145,11 +149,11 @@ final class Choices {
 
     /** What the mailbox gives, of the lowest process where it is free to choose; anything if it is not defined. */
     private Value result(MailboxOperator operator, Map<Var, Value> variables) {
-        List<Integer> senders = new ArrayList<>();
+        List<Value> senders = new ArrayList<>();
         List<Value> keys = new ArrayList<>();
-        for (int q = 0; q < world.n; q++) {
+        for (Value q : structure.domain(operator.sender().sort())) {
             Map<Var, Value> of = new HashMap<>(variables);
-            of.put(operator.sender(), new Value.Process(q));
+            of.put(operator.sender(), q);
             if (JavaValues.truth(Evaluator.evaluate(operator.member(), structure, of))) {
                 senders.add(q);
                 keys.add(Evaluator.evaluate(operator.key(), structure, of));
@@ -170,11 +174,44 @@ final class Choices {
                 best = i;
             }
         }
-        boolean process = operator.function().result() == Sort.PID && isChoice(operator);
+
         if (best < 0) {
             return world.random(operator.function().result(), int.class);
         }
-        return process ? new Value.Process(senders.get(best)) : keys.get(best);
+        if (!isChoice(operator)) {
+            return keys.get(best);
+        }
+        Value bestKey = keys.get(best);
+        List<Value> tied = IntStream.range(0, keys.size())
+                .filter(i -> keys.get(i).equals(bestKey))
+                .mapToObj(senders::get)
+                .toList();
+        return tied.get(
+                switch (Tie.of(operator)) {
+                    case FIRST -> 0;
+                    case LAST -> tied.size() - 1;
+                    case UNKNOWN -> variables.get(operator.receivers().get(0)).equals(searched) ? take(tied.size()) : 0;
+                });
+    }
+
+    /** Takes one digit of the attempt. */
+    private int take(int options) {
+        int digit = (int) (attempt / combinations % options);
+        combinations = Math.min(combinations * options, Integer.MAX_VALUE);
+        return digit;
+    }
+
+    /** The same with one combination, by its number, of the choices of p that no order determines. */
+    Choices trying(int p, int combination, List<Coin> allCoins) {
+        Choices other = new Choices(process, allCoins, this);
+        other.searched = new Value.Process(p);
+        other.attempt = combination;
+        return other;
+    }
+
+    /** How many combinations the choices that were made have. */
+    long combinations() {
+        return combinations;
     }
 
     private static boolean isChoice(MailboxOperator operator) {

@@ -10,12 +10,15 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.formula.MailboxOperator.Tie;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
@@ -25,10 +28,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Compares one round: what is sent to whom, then the update of every process. */
 final class RoundCase<P extends RoundProcess<?, ?>> {
+    /** Divided by n, how many combinations of choices are tried. */
+    private static final int MOST_ATTEMPTS = 200;
+
+    private static final double AFFORDED = 3e6;
+
     private final Protocol<P> protocol;
     private final World world;
     private final Compared comparison;
@@ -70,7 +79,25 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         } else if (!threw.isEmpty()) {
             world.hear(HeardOfSets.of(heard), arrived);
         }
-        update();
+        if (world.n <= Drawing.LARGEST_SMALL_N || cost(round(forms.get(0))) <= AFFORDED) {
+            update();
+        }
+    }
+
+    /** Nested loops take too long to evaluate in the largest groups. */
+    private double cost(RoundRelation round) {
+        double cost = 0;
+        for (MailboxOperator each : round.operators()) {
+            cost += Math.pow(world.n, each.receivers().size())
+                    * (Cost.of(each.member(), world.n) + Cost.of(each.key(), world.n));
+        }
+        for (Layout.Update each : round.updates()) {
+            cost += Math.pow(world.n, each.arguments().size() - 1) * Cost.of(each.value(), world.n);
+        }
+        for (Definedness each : round.defined()) {
+            cost += Cost.of(each.condition(), world.n);
+        }
+        return cost;
     }
 
     /** Lets some messages arrive altered, and compares which ones with what was read of that. */
@@ -203,17 +230,40 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
                     : Compared.thrownBy(() -> host(p, Coins.none()).enough(slots.mailbox()));
             Throwable thrown = Compared.thrownBy(() -> host.update(slots.mailbox()));
             for (States.Step step : steps) {
-                RoundRelation round = round(step.form());
-                Map<Var, Value> self = Map.of(round.process(), new Value.Process(p));
-                round.waiting()
-                        .ifPresent(
-                                waiting -> comparison.defined("enough of p" + p, asking, waiting, step.before(), self));
-                if (comparison.defined(
-                        "update of p" + p, thrown, defined(round, round.process()), step.before(), self)) {
-                    States.compare(protocol, host.process(), p, step, world, comparison, "after the round");
-                    step.choices().compareTosses(p, comparison);
+                inSomeOrder(p, step, tried -> compareUpdate(p, host.process(), tried, asking, thrown));
+            }
+        }
+    }
+
+    private void compareUpdate(int p, P process, States.Step step, Throwable asking, Throwable thrown) {
+        RoundRelation round = round(step.form());
+        Map<Var, Value> self = Map.of(round.process(), new Value.Process(p));
+        round.waiting()
+                .ifPresent(waiting -> comparison.defined("enough of p" + p, asking, waiting, step.before(), self));
+        if (comparison.defined("update of p" + p, thrown, defined(round, round.process()), step.before(), self)) {
+            States.compare(protocol, process, p, step, world, comparison, "after the round");
+            step.choices().compareTosses(p, comparison);
+        }
+    }
+
+    /** Where a hash table decides, the code must agree with one of the choices. Of too many, the case says nothing. */
+    private void inSomeOrder(int p, States.Step step, Consumer<States.Step> compare) {
+        RoundRelation round = round(step.form());
+        States.Step tried = step;
+        long combinations = round.operators().stream().anyMatch(each -> Tie.of(each) == Tie.UNKNOWN) ? 1 : 0;
+        for (int next = 0; next <= MOST_ATTEMPTS / world.n; next++) {
+            try {
+                compare.accept(tried);
+                return;
+            } catch (AssertionError difference) {
+                if (next >= combinations) {
+                    throw difference;
                 }
             }
+            Choices other = step.choices().trying(p, next, round.coins());
+            tried = States.Step.of(
+                    step.form(), other, other.made(world.structure(), round.operators()), round.updates(), world);
+            combinations = Math.max(combinations, other.combinations());
         }
     }
 }

@@ -18,6 +18,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -52,6 +53,8 @@ class RefusalAdviceTest {
                     Comparable.class,
                     Comparator.class,
                     Iterator.class,
+                    Stream.class,
+                    Collection.class,
                     Optional.class,
                     Objects.class)
             .flatMap(type -> Stream.of(type.getDeclaredMethods()))

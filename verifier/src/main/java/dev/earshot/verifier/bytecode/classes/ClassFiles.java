@@ -245,4 +245,10 @@ public final class ClassFiles {
                         type.getProtectionDomain().getCodeSource(),
                         RoundProcess.class.getProtectionDomain().getCodeSource());
     }
+
+    /** Whether the reader reads the class in place of one of the JDK. */
+    public static boolean isModel(Class<?> type) {
+        return type.getPackageName().equals("dev.earshot.verifier.bytecode.models")
+                && type.getClassLoader() == ClassFiles.class.getClassLoader();
+    }
 }

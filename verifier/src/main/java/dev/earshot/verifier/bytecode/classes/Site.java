@@ -48,7 +48,7 @@ public record Site(Site caller, ClassFiles.Code code, int line) {
      * Whether the author wrote the method: not if the compiler made it, or if the author inherits it from this project.
      */
     private boolean isWritten() {
-        return !isBridge() && !ClassFiles.isInherited(code.owner());
+        return !isBridge() && !ClassFiles.isInherited(code.owner()) && !ClassFiles.isModel(code.owner());
     }
 
     /** This, or the nearest caller that its author wrote. */

@@ -1,7 +1,5 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import dev.earshot.specs.PidMap;
-import dev.earshot.specs.PidSet;
 import dev.earshot.specs.api.Internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -41,20 +39,9 @@ public final class Suggestions {
 
     private Suggestions() {}
 
-    /** Whether the method goes through processes in the order of their numbers. */
-    public static boolean listsProcesses(Class<?> owner, String method) {
-        return owner == PidSet.class && method.equals("iterator") || owner == PidMap.class && method.equals("values");
-    }
-
     public static Unreadable unknown(Class<?> owner, String method) {
         String called = owner.getSimpleName() + "." + method;
-        if (listsProcesses(owner, method)) {
-            return new Unreadable(
-                    called + ": going through processes in the order of their numbers; processes are alike: use "
-                            + (owner == PidSet.class ? "contains, size, isSubsetOf or meets" : "get or where"),
-                    method,
-                    "for");
-        }
+
         if (Number.class.isAssignableFrom(owner) && method.endsWith("Value")) {
             return new Unreadable(
                     called + ": a conversion that changes numbers that do not fit; use one type throughout", method);

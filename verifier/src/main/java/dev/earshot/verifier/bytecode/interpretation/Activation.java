@@ -25,6 +25,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -41,6 +42,9 @@ final class Activation {
     private final Path start;
     private final AbstractInsnNode[] instructions;
     private final Lines lines;
+    /** By the first block of a loop, what replaces the conditions of its branches. */
+    final Map<FlowNode, UnaryOperator<List<Term>>> tests = new HashMap<>();
+
     /** The first argument. */
     private Val self;
 
@@ -71,8 +75,18 @@ final class Activation {
             return false;
         }
         int jump = opening.get(2).getOpcode();
-        return (jump == Opcodes.IFEQ || jump == Opcodes.IFNE)
-                && loop.exits.contains(header.branches.get(jump == Opcodes.IFEQ ? 0 : 1));
+        return (jump == Opcodes.IFEQ || jump == Opcodes.IFNE) && leaving(loop) == (jump == Opcodes.IFEQ ? 0 : 1);
+    }
+
+    /** Which of the two branches of the loop's first block leaves it; -1 if that block is no test. */
+    static int leaving(Region loop) {
+        List<FlowNode> branches = loop.entry.branches;
+        for (int i = 0; loop.entry.kind == FlowNode.Kind.BLOCK && branches.size() == 2 && i < 2; i++) {
+            if (loop.exits.contains(branches.get(i)) || branches.get(i).kind == FlowNode.Kind.THROW) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     Site site(int instruction) {
@@ -201,12 +215,10 @@ final class Activation {
 
     /** Whether the loop is one that a compiler made of a switch. */
     private boolean isSwitch(FlowNode node) {
-        for (FlowNode inner : node.loop.order) {
-            for (int i = inner.first; inner.kind == FlowNode.Kind.BLOCK && i < inner.last; i++) {
-                if (instructions[i] instanceof InvokeDynamicInsnNode call
-                        && call.bsm.getOwner().equals("java/lang/runtime/SwitchBootstraps")) {
-                    return true;
-                }
+        for (int i = node.first; i < node.last; i++) {
+            if (instructions[i] instanceof InvokeDynamicInsnNode call
+                    && call.bsm.getOwner().equals("java/lang/runtime/SwitchBootstraps")) {
+                return true;
             }
         }
         return false;
@@ -242,6 +254,9 @@ final class Activation {
                     leave(opcode, frame, step);
                 } else if (Jumps.isJump(instruction)) {
                     List<Term> conditions = Jumps.conditions(step, instruction);
+                    if (tests.containsKey(node)) {
+                        conditions = tests.get(node).apply(conditions);
+                    }
                     branches(node, i, conditions, path);
                     conditions.forEach(condition -> machine.target.said(condition, step.site()));
                     return joined(node, conditions);

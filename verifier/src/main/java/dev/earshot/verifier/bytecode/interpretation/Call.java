@@ -39,6 +39,11 @@ public record Call(
         return new Call(machine, name, descriptor, changed, heap, path, site);
     }
 
+    /** The same call on another heap. */
+    public Call in(Map<Object, Val> other) {
+        return new Call(machine, name, descriptor, arguments, other, path, site);
+    }
+
     public Call on(Path other) {
         return new Call(machine, name, descriptor, arguments, heap, other, site);
     }
@@ -140,7 +145,7 @@ public record Call(
     }
 
     /** The value, given as one type, as another: between primitives and boxes. */
-    Val adapted(Val value, Type from, Type to) {
+    public Val adapted(Val value, Type from, Type to) {
         boolean isPrimitive = from.getSort() < Type.ARRAY && from.getSort() != Type.VOID;
         boolean wantsPrimitive = to.getSort() < Type.ARRAY && to.getSort() != Type.VOID;
         if (value instanceof Val.Poison) {

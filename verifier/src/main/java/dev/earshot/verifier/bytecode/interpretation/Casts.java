@@ -17,7 +17,6 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -70,7 +69,7 @@ final class Casts {
         if (value instanceof Val.Order) {
             return Comparator.class;
         }
-        return value instanceof Val.MailboxIterator ? Iterator.class : null;
+        return value instanceof Val.Opaque opaque ? opaque.type() : value instanceof Val.Sequence ? List.class : null;
     }
 
     /** The class of the object, as far as it is known; null of a value of the algorithm's value type. */

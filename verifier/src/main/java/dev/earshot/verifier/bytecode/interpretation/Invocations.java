@@ -64,6 +64,10 @@ final class Invocations {
     static Val ofClass(Call call, Class<?> owner) {
         Method method = call.machine().files.method(owner, call.name(), call.descriptor());
         requireStatic(method, true);
+        Optional<Meaning> iterating = call.machine().iteration.meaning(call, method);
+        if (iterating.isPresent()) {
+            return iterating.get().of(call);
+        }
         Optional<Meaning> meaning = call.machine().meaning(method);
         if (meaning.isPresent()) {
             return meaning.get().of(call);
@@ -106,6 +110,10 @@ final class Invocations {
 
     /** The method named, of the object that is not null. */
     private static Val ofObject(Call call, Val receiver, Method named) {
+        Optional<Meaning> iterating = call.machine().iteration.meaning(call, named);
+        if (iterating.isPresent()) {
+            return iterating.get().of(call);
+        }
         if (Modifier.isPrivate(named.getModifiers())) {
             return run(call, named);
         }
@@ -191,7 +199,7 @@ final class Invocations {
         if (meaning.isPresent()) {
             return meaning.get().of(call);
         }
-        if (jdk || Modifier.isAbstract(method.getModifiers()) || Suggestions.listsProcesses(owner, method.getName())) {
+        if (jdk || Modifier.isAbstract(method.getModifiers())) {
             throw Suggestions.unknown(method.getDeclaringClass(), call.name());
         }
         return inline(call, call.machine().files.code(method));

@@ -138,7 +138,7 @@ public final class Lambdas {
     }
 
     /** The method of the functional interface that is not one of every object and has no body. */
-    private static Method functional(Class<?> functional) {
+    public static Method functional(Class<?> functional) {
         Set<Method> found = new LinkedHashSet<>();
         for (Method method : functional.getMethods()) {
             if (Modifier.isAbstract(method.getModifiers()) && !isOfEveryObject(method)) {

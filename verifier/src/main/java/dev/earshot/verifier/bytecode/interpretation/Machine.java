@@ -36,10 +36,8 @@ public final class Machine {
     public Target target;
     /** Runs before each call that is read, and may throw to end the reading. */
     public Runnable checkpoint = () -> {};
-    /** The loops over the mailbox that are being read, innermost last. */
-    final List<Loop> loops = new ArrayList<>();
-    /** The iterators that were asked, by the loop that goes through them: no other may. */
-    final Map<Val.MailboxIterator, Loop> asked = new HashMap<>();
+    /** Reads loops and streams. */
+    public Loop.Iteration iteration;
 
     private final Function<Method, Optional<Meaning>> meanings;
     private boolean outputClaimed;
@@ -59,14 +57,14 @@ public final class Machine {
     }
 
     /** Forgets the refusals since the mark; those of constants come again where the constants are read again. */
-    void forget(int mark) {
+    public void forget(int mark) {
         if (refusals.forget(mark)) {
             reproducible = new Reproducible(files, refusals);
         }
     }
 
     /** A number that was not given out before. */
-    int number() {
+    public int number() {
         return numbers++;
     }
 

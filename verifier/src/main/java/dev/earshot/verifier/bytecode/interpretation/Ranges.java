@@ -81,6 +81,13 @@ public final class Ranges {
         }
     }
 
+    /** Records that a function lies between the values of two terms. */
+    public void tellBetween(Function function, List<Term> bounds) {
+        known.put(
+                function,
+                IntegerRange.of(Terms.ite(Var.fresh("low", Sort.BOOL), bounds.get(0), bounds.get(1)), this::leaf));
+    }
+
     /** Records a variable that counts processes. */
     public void tellCount(Var variable) {
         known.put(variable, COUNT);

@@ -6,6 +6,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Rewriting;
@@ -79,7 +80,14 @@ public final class Target {
 
     public final List<Definedness> defined = new ArrayList<>();
     public final List<MailboxOperator> operators = new ArrayList<>();
+
+    /** The operators that folds have declared, which may turn out to be unused. */
+    public final Set<Function> tentative = new HashSet<>();
+
     public final List<Coin> coins = new ArrayList<>();
+    /** In loops, the conditions without which the code throws. */
+    private final List<Map.Entry<Path, Term>> checks = new ArrayList<>();
+
     /** In a claim, the source lines of each part. */
     private final Map<Term, Set<CodePlace>> lines = new HashMap<>();
     /** Of a claim, the calls of predicates that its author has named. */
@@ -100,7 +108,17 @@ public final class Target {
 
     /** An obligation: where the instruction is executed, this holds. */
     void require(Term holds, String what, Path path, Site at, boolean exact) {
+        if (exact && holds != Literal.TRUE && path.isRepeated()) {
+            checks.add(Map.entry(path, holds));
+        }
         require(Definedness.Kind.DEFINED, holds, what, path, at, exact);
+    }
+
+    /** What holds of an iteration on this path unless it throws. */
+    public Term survived(Path iteration) {
+        return Terms.and(checks.stream()
+                .map(check -> Terms.implies(check.getKey().since(iteration), check.getValue()))
+                .toList());
     }
 
     /** An obligation: where the instruction is executed, an integer stays within its type. */
@@ -155,7 +173,7 @@ public final class Target {
      */
     void branch(Object method, int instruction, int branch, Term taken, Path path, Site at) {
         boolean rounds = kind == Kind.SEND || kind == Kind.UPDATE;
-        if (!rounds || path.isRepeated() || taken instanceof Literal) {
+        if (!rounds || ClassFiles.isModel(at.code().owner()) || path.isRepeated() || taken instanceof Literal) {
             return;
         }
         Var self = process.orElseThrow();
@@ -181,6 +199,7 @@ public final class Target {
     void called(ClassFiles.Code code, List<Val> arguments, Val result) {
         boolean isNamed = (code.method().access & Opcodes.ACC_SYNTHETIC) == 0
                 && !ClassFiles.isOurs(code.owner())
+                && !ClassFiles.isModel(code.owner())
                 && !code.owner().isRecord();
         Term formula = kind == Kind.CLAIM && isNamed && result != null ? Numbers.term(result) : null;
         if (formula == null || formula.sort() != Sort.BOOL) {
@@ -222,13 +241,13 @@ public final class Target {
     }
 
     /** How much was collected so far. */
-    record Mark(int defined, int operators, int coins) {}
+    public record Mark(int defined, int operators, int coins) {}
 
-    Mark mark() {
+    public Mark mark() {
         return new Mark(defined.size(), operators.size(), coins.size());
     }
 
-    void forget(Mark mark) {
+    public void forget(Mark mark) {
         defined.subList(mark.defined(), defined.size()).clear();
         operators.subList(mark.operators(), operators.size()).clear();
         coins.subList(mark.coins(), coins.size()).clear();

@@ -8,9 +8,9 @@ import dev.earshot.specs.Pid;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
-import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Target;
+import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Path;
@@ -27,7 +27,6 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -92,9 +91,7 @@ final class MailboxMeanings {
         table.add(mailbox, "smallest(int, Term)", MailboxMeanings::smallest);
         table.add(mailbox, "maxBy(IntTerm)", MailboxMeanings::largest);
         table.add(mailbox, "maxBy(IntTerm, Term)", MailboxMeanings::largestOfLargest);
-        table.add(mailbox, "iterator()", Loop::iterator);
-        table.add(Iterator.class, "hasNext()", call -> Loop.current(call).hasNext(call));
-        table.add(Iterator.class, "next()", call -> Loop.current(call).next(call));
+
         table.add(Outbox.class, "broadcast(Object)", call -> send(call, Literal.TRUE, call.argument(1)));
         table.add(
                 Outbox.class,
@@ -356,16 +353,25 @@ final class MailboxMeanings {
     }
 
     private static Val sent(Call call, Term addressed, Datum message) {
-        if (call.path().isRepeated()) {
+        if (call.path().isInLambda()) {
             throw new Unreadable(
-                    "a send in a lambda or loop that goes through several elements; use sendEach(q -> …)", call.name());
+                    "a send in a lambda that goes through several elements; use sendEach(q -> …)", call.name());
         }
         Map<Object, Val> heap = call.heap();
-        Term called = Numbers.term(heap.get(StackFrame.Sent.CALLED));
-        call.require(Terms.not(called), "nothing was sent before in this round where " + call.name() + "(…) is called");
+        Term earlier = Numbers.term(heap.get(StackFrame.Sent.ADDRESSED));
+        boolean isToAll = addressed == Literal.TRUE;
+        Term repeats = isToAll
+                ? Numbers.term(heap.get(StackFrame.Sent.CALLED))
+                : Rewriting.substitute(earlier, call.machine().target.receiver, call.term(1, Sort.PID));
+        call.require(
+                Terms.not(repeats),
+                "nothing was sent " + (isToAll ? "" : "to that process ") + "before in this round where " + call.name()
+                        + "(…) is called");
         heap.put(StackFrame.Sent.CALLED, Val.bool(Literal.TRUE));
-        heap.put(StackFrame.Sent.ADDRESSED, Val.bool(addressed));
-        heap.put(StackFrame.Sent.MESSAGE, new Val.Data(message));
+        heap.put(StackFrame.Sent.ADDRESSED, Val.bool(Terms.or(earlier, addressed)));
+        heap.put(
+                StackFrame.Sent.MESSAGE,
+                Conditionals.join(addressed, new Val.Data(message), heap.get(StackFrame.Sent.MESSAGE)));
         return null;
     }
 }

@@ -47,6 +47,9 @@ public final class Conditionals {
             Datum joined = join(condition, left.datum(), right.datum());
             return joined == null ? clash(a, b) : new Val.Data(joined);
         }
+        if (a instanceof Val.Sequence left && b instanceof Val.Sequence right) {
+            return new Val.Sequence(Run.join(condition, left.runs(), right.runs()));
+        }
         if (a instanceof Val.Mailbox left && b instanceof Val.Mailbox right) {
             return new Val.Mailbox((Datum.Members) join(condition, left.senders(), right.senders()));
         }

@@ -24,6 +24,12 @@ public final class Describe {
                     ? "a text constant"
                     : "an object of " + live.object().getClass().getName();
         }
+        if (value instanceof Val.Sequence) {
+            return "a list that a loop or stream has filled";
+        }
+        if (value instanceof Val.Opaque opaque) {
+            return article(opaque.type().getSimpleName());
+        }
         if (value instanceof Val.Lambda) {
             return "a lambda";
         }

@@ -79,13 +79,13 @@ public final class Path {
         return Terms.and(conditions(null));
     }
 
-    /** The conditions inside the innermost loop or lambda. */
-    public Term innermost() {
+    /** The conditions that lead here from the other path; false unless only conditions do. */
+    public Term since(Path start) {
         Path end = this;
-        while (end.element == null && end.outer != null) {
+        while (end != start && end.element == null && end.outer != null) {
             end = end.outer;
         }
-        return Terms.and(conditions(end));
+        return end == start ? Terms.and(conditions(end)) : Literal.FALSE;
     }
 
     /**

@@ -18,7 +18,13 @@ public final class Substitutions {
         return map(value, term -> Rewriting.substitute(term, all));
     }
 
-    private static Val map(Val value, UnaryOperator<Term> change) {
+    /** The value with each of its terms replaced. */
+    public static Val map(Val value, UnaryOperator<Term> change) {
+        if (value instanceof Val.Sequence sequence) {
+            return new Val.Sequence(sequence.runs().stream()
+                    .map(run -> new Run(run.domain().map(change), map(run.element(), change)))
+                    .toList());
+        }
         if (value instanceof Val.Data data) {
             return new Val.Data(data.datum().map(change));
         }

@@ -135,20 +135,16 @@ public sealed interface Val {
     /** A global state in a claim. */
     record Global(View view) implements Val {}
 
-    /**
-     * An iterator over the mailbox that nobody has asked yet, or that a loop is asking; each call of {@code iterator()}
-     * gives another.
-     *
-     * @param mailbox which messages it goes through
-     * @param within the elements that were gone through where it was made: one loop goes through it for each of them
-     * @param loop the innermost loop where it was made; null outside of all
-     */
-    record MailboxIterator(int number, Mailbox mailbox, List<Var> within, Object loop) implements Val {
+    /** A list whose length need not be known. */
+    record Sequence(List<Run> runs) implements Val {
         /** Copies the list. */
-        public MailboxIterator {
-            within = List.copyOf(within);
+        public Sequence {
+            runs = List.copyOf(runs);
         }
     }
+
+    /** An iterator, a stream or a view, whose content only the reader of iterations understands. */
+    record Opaque(Class<?> type, Object content) implements Val {}
 
     /** An order, as of {@code Comparator.comparing(key)}. */
     record Order(ComparatorKey ordering) implements Val {}

@@ -1,0 +1,264 @@
+package dev.earshot.verifier.bytecode.folds;
+
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.MailboxOperator.Kind;
+import dev.earshot.verifier.formula.MailboxOperator.Tie;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Names the first element of a domain by mailbox operators. One instance serves one traversal, and so one order. */
+public final class Picks {
+    /** Declares operators. */
+    public interface Operators {
+        /** Whether the code that is read can have any. */
+        boolean areAvailable();
+
+        Term declare(Kind kind, Var sender, Term member, Term key, Term rank);
+    }
+
+    private final Operators operators;
+    private final Map<List<Object>, Term> chosen = new HashMap<>();
+
+    public Picks(Operators operators) {
+        this.operators = operators;
+    }
+
+    /** For a traversal in another order. */
+    Picks independent() {
+        return new Picks(operators);
+    }
+
+    /** The values of the terms at the first element; arbitrary if there is none. */
+    public List<Term> first(Domain domain, List<Term> wanted) {
+        Domain.Restated reduced = domain.reduced();
+        Domain rest = reduced.domain();
+        List<Term> values = wanted.stream()
+                .map(term -> determined(reduced.domain(), reduced.of(term)))
+                .toList();
+        List<Ranking.Key> keys = rest.order().keys().stream()
+                .filter(key -> reduced.domain().varies(key.term()))
+                .toList();
+        for (int i = 0; i < keys.size() && values.stream().anyMatch(rest::varies); i++) {
+            Ranking.Key key = keys.get(i);
+            boolean needsElement = replaced(
+                            values, key.term(), Subterms.arbitrary(key.term().sort()))
+                    .stream()
+                    .anyMatch(rest::varies);
+            if (needsElement
+                    && i == keys.size() - 1
+                    && rest.isOfProcesses()
+                    && operators.areAvailable()
+                    && (key.descending() || key.term().sort() == Sort.INT)
+                    && tallied(rest, key.term()) == null) {
+                Var sender = rest.variables().get(0);
+                Term largest = key.descending() ? key.term() : Terms.mul(-1, key.term());
+                return replaced(
+                        values,
+                        sender,
+                        choice(
+                                Kind.ARG_MAX,
+                                sender,
+                                rest.member(),
+                                largest,
+                                rest.order().tie()));
+            }
+            Term extreme = extreme(rest, key);
+            values = replaced(values, key.term(), extreme);
+            rest = rest.where(Terms.eq(key.term(), extreme));
+        }
+        return values.stream().anyMatch(rest::varies)
+                ? any(rest.ordered(new Ranking(List.of(), rest.order().tie())), values)
+                : values;
+    }
+
+    /** The value of the key at a rank in ascending order, counted from 1. */
+    public Term smallest(Domain processes, Term key, Term rank) {
+        return operators.declare(
+                Kind.SMALLEST,
+                processes.variables().get(0),
+                processes.withoutRepeats().member(),
+                key,
+                rank);
+    }
+
+    /** Replaces the parts of the term on which an equation makes all elements agree. */
+    private static Term determined(Domain domain, Term term) {
+        Term result = term;
+        for (Term conjunct : Subterms.operands(Operator.AND, domain.member())) {
+            for (Term side : Subterms.operands(Operator.EQ, conjunct)) {
+                Term value = domain.varies(side) ? Subterms.solve(conjunct, side, domain.variables()) : null;
+                result = value == null ? result : Subterms.replace(result, side, value);
+            }
+        }
+        return result;
+    }
+
+    private static List<Term> replaced(List<Term> terms, Term part, Term by) {
+        return terms.stream().map(term -> Subterms.replace(term, part, by)).toList();
+    }
+
+    private List<Term> any(Domain domain, List<Term> values) {
+        Tie tie = domain.order().tie();
+        List<Domain> parts = tie == Tie.UNKNOWN ? domain.parts() : List.of();
+        if (!parts.isEmpty()) {
+            return anyOf(parts, values);
+        }
+        Var variable = domain.variables().get(0);
+        Domain others = withoutFirst(domain);
+        Term value = variable.sort() == Sort.PID || tie == Tie.UNKNOWN
+                ? choice(Kind.ANY, variable, others.exists(), Literal.TRUE, tie)
+                : extreme(domain, new Ranking.Key(variable, tie == Tie.LAST));
+        return first(
+                others.map(term -> Rewriting.substitute(term, variable, value)), replaced(values, variable, value));
+    }
+
+    private static Domain withoutFirst(Domain domain) {
+        return new Domain(
+                domain.variables().subList(1, domain.variables().size()), domain.member(), List.of(), domain.order());
+    }
+
+    private List<Term> anyOf(List<Domain> parts, List<Term> values) {
+        List<Term> here = first(parts.get(0), values);
+        if (parts.size() == 1) {
+            return here;
+        }
+        List<Domain> others = parts.subList(1, parts.size());
+        List<Term> there = anyOf(others, values);
+        Var side = Var.fresh("side", Sort.BOOL);
+        Term possible = Terms.ite(
+                side,
+                parts.get(0).exists(),
+                Terms.or(others.stream().map(Domain::exists).toList()));
+        Term isHere = chosen.computeIfAbsent(
+                List.copyOf(parts),
+                key -> operators.declare(Kind.ANY, side, possible, Literal.TRUE, Tie.UNKNOWN.rank()));
+        return IntStream.range(0, values.size())
+                .mapToObj(i -> Terms.ite(isHere, here.get(i), there.get(i)))
+                .toList();
+    }
+
+    private Term choice(Kind kind, Var sender, Term member, Term key, Tie tie) {
+        if (!operators.areAvailable() && tie != Tie.UNKNOWN) {
+            return byPosition(sender, member, tie);
+        }
+        return chosen.computeIfAbsent(
+                List.of(kind, sender, member, key, tie),
+                it -> operators.declare(kind, sender, member, key, tie.rank()));
+    }
+
+    /** The lowest or highest member without an operator: its position is the number of processes before it. */
+    private static Term byPosition(Var sender, Term member, Tie tie) {
+        Var other = sender.renewed();
+        Term isBelow = Terms.lt(Domain.position(other), Domain.position(sender));
+        Term isBefore = tie == Tie.FIRST
+                ? Terms.forAll(sender, Terms.implies(member, isBelow))
+                : Terms.exists(sender, Terms.and(member, isBelow));
+        return Terms.apply(Function.IN_TURN, Terms.count(other, isBefore));
+    }
+
+    /** The value of the key that comes first. */
+    private Term extreme(Domain whole, Ranking.Key key) {
+        Domain.Restated reduced = whole.reduced();
+        Domain domain = reduced.domain();
+        Term term = reduced.of(key.term());
+        Ranking.Key own = new Ranking.Key(term, key.descending());
+        if (!domain.varies(term)) {
+            return term;
+        }
+        if (term.sort() == Sort.BOOL) {
+            return key.descending() ? domain.where(term).exists() : domain.forAll(term);
+        }
+        if (!domain.parts().isEmpty()) {
+            return extremeOf(domain.parts(), own);
+        }
+        Var sender = domain.variables().get(0);
+        Kind kind = key.descending() ? Kind.MAX : Kind.MIN;
+        if (domain.variables().size() > 1) {
+            Domain others = withoutFirst(domain);
+            return extreme(
+                    new Domain(List.of(sender), others.exists(), List.of(), Ranking.UNKNOWN),
+                    new Ranking.Key(extreme(others, own), key.descending()));
+        }
+        if (!operators.areAvailable() && domain.isOfProcesses()) {
+            Domain.Restated other = domain.another();
+            Term isBest = other.domain().forAll(Terms.not(own.precedes(other.values(), Map.of())));
+            return Rewriting.substitute(
+                    term, sender, byPosition(sender, domain.where(isBest).member(), Tie.FIRST));
+        }
+        Term byVotes = key.descending() ? highestTally(domain, term) : smallestWithHighestTally(domain, term);
+        return byVotes != null ? byVotes : operators.declare(kind, sender, domain.member(), term, Tie.FIRST.rank());
+    }
+
+    private Term extremeOf(List<Domain> parts, Ranking.Key key) {
+        Term best = extreme(parts.get(0), key);
+        Term found = parts.get(0).exists();
+        for (Domain part : parts.subList(1, parts.size())) {
+            Term next = extreme(part, key);
+            Term isBetter = key.descending() ? Terms.lt(best, next) : Terms.lt(next, best);
+            best = Terms.ite(Terms.implies(found, Terms.and(part.exists(), isBetter)), next, best);
+            found = Terms.or(found, part.exists());
+        }
+        return best;
+    }
+
+    /** The value v if the term is the number of members that have the same v as this one; else null. */
+    private static @Nullable Term tallied(Domain domain, Term term) {
+        if (!domain.isOfProcesses() || !(term instanceof Bind count) || !count.is(Binder.COUNT)) {
+            return null;
+        }
+        Domain.Restated other = domain.another();
+        Term body = Rewriting.instantiate(count, other.domain().variables());
+        for (Term value :
+                Subterms.find(term, part -> !part.equals(term) && domain.varies(part) && Sort.isOrdered(part.sort()))) {
+            if (Validity.follows(
+                    domain.member(),
+                    Terms.eq(body, Terms.and(other.domain().member(), Terms.eq(other.of(value), value))))) {
+                return value;
+            }
+        }
+        return null;
+    }
+
+    private Term mostOften(Domain domain, Term value) {
+        return operators.declare(
+                Kind.SMALLEST_MOST_OFTEN, domain.variables().get(0), domain.member(), value, Tie.FIRST.rank());
+    }
+
+    private @Nullable Term highestTally(Domain domain, Term term) {
+        Term value = tallied(domain, term);
+        return value == null
+                ? null
+                : Terms.count(
+                        domain.variables().get(0),
+                        Terms.and(domain.member(), Terms.eq(value, mostOften(domain, value))));
+    }
+
+    /** The least value, if the members are those voters whose value has the highest tally; else null. */
+    private @Nullable Term smallestWithHighestTally(Domain domain, Term value) {
+        for (Term tally : Subterms.find(domain.member(), part -> part instanceof Bind && domain.varies(part))) {
+            Domain voters = domain.with(Terms.and(Subterms.operands(Operator.AND, domain.member()).stream()
+                    .filter(each -> !Rewriting.contains(each, tally::equals))
+                    .toList()));
+            Term highest = value.equals(tallied(voters, tally)) ? highestTally(voters, tally) : null;
+            if (highest != null
+                    && Validity.follows(
+                            Terms.and(voters.facts(List.of(tally)), voters.exists(), Terms.le(tally, highest)),
+                            Terms.eq(domain.member(), Terms.eq(tally, highest)))) {
+                return mostOften(voters, value);
+            }
+        }
+        return null;
+    }
+}

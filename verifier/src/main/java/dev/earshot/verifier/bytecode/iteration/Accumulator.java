@@ -1,0 +1,182 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.folds.Recurrence;
+import dev.earshot.verifier.bytecode.folds.Subterms;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Loop;
+import dev.earshot.verifier.bytecode.values.Conditionals;
+import dev.earshot.verifier.bytecode.values.Convert;
+import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.StackFrame;
+import dev.earshot.verifier.bytecode.values.Substitutions;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Datum;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A variable or object that a loop changes, with a symbol for each of its terms. */
+final class Accumulator {
+    private static final Var IS_OLD = Var.fresh("old", Sort.BOOL);
+
+    /** Stands for the value before an iteration. */
+    final Val value;
+
+    private final Call call;
+    private final Map<Function, Recurrence> symbols = new LinkedHashMap<>();
+
+    /** Whether it is an int that is only ever 0 or 1, which is how bytecode holds a truth value. */
+    private final boolean isBit;
+
+    private Accumulator(Call call, Object key, Datum sample) {
+        this.call = call;
+        this.isBit = key instanceof Loop.Local
+                && sample instanceof Datum.Atom atom
+                && atom.type() == int.class
+                && Numbers.asBool(atom.term()) != null;
+        List<Var> keys = key instanceof StackFrame.Sent && key != StackFrame.Sent.CALLED
+                ? List.of(call.machine().target.receiver)
+                : List.of();
+        this.value = isBit
+                ? Val.integer(Numbers.asInt(Val.bool(symbol(Sort.BOOL, keys, Literal.TRUE))))
+                : new Val.Data(lift(sample, keys, Literal.TRUE));
+    }
+
+    /** One that can hold both values. */
+    static Accumulator of(Call call, Object key, Val old, Val now) {
+        Val joined = Conditionals.join(IS_OLD, plain(old), plain(now));
+        if (joined instanceof Val.Data data) {
+            return new Accumulator(call, key, data.datum());
+        }
+        throw new Unreadable(
+                now instanceof Val.Clash clash
+                        ? clash.message()
+                        : "a loop replaces " + Describe.kind(old) + " by " + Describe.kind(now)
+                                + "; keep a number, a value or a record in that variable");
+    }
+
+    /** The value with an int as one term. */
+    static Val plain(Val value) {
+        return (value instanceof Val.Cases || value instanceof Val.Distinct) && Numbers.asInt(value) != null
+                ? Convert.ofCases(value)
+                : value;
+    }
+
+    private Term symbol(Sort sort, List<Var> keys, Term guard) {
+        Function symbol = Function.of(
+                "accumulator#" + call.machine().number(),
+                keys.stream().map(Var::sort).toList(),
+                sort,
+                Role.UNSPECIFIED);
+        Recurrence recurrence = new Recurrence(symbol, keys, guard, Subterms.arbitrary(sort), Subterms.arbitrary(sort));
+        symbols.put(symbol, recurrence);
+        return recurrence.current();
+    }
+
+    private Datum lift(Datum datum, List<Var> keys, Term guard) {
+        if (datum instanceof Datum.Atom atom) {
+            return new Datum.Atom(symbol(atom.term().sort(), keys, guard), atom.type());
+        }
+        if (datum instanceof Datum.Product product) {
+            return new Datum.Product(
+                    product.type(),
+                    product.components().stream()
+                            .map(each -> lift(each, keys, guard))
+                            .toList());
+        }
+        if (datum instanceof Datum.Maybe maybe) {
+            Term present = symbol(Sort.BOOL, keys, guard);
+            return new Datum.Maybe(present, lift(maybe.content(), keys, Terms.and(guard, present)), maybe.optional());
+        }
+        if (datum instanceof Datum.Choice choice) {
+            List<Datum.Case> cases = new ArrayList<>();
+            for (Datum.Case each : choice.cases()) {
+                Term holds = symbol(Sort.BOOL, keys, guard);
+                cases.add(new Datum.Case(each.type(), holds, lift(each.content(), keys, Terms.and(guard, holds))));
+            }
+            return new Datum.Choice(cases);
+        }
+        if (datum instanceof Datum.Members members) {
+            Var element = members.element().renewed();
+            return new Datum.Members(element, symbol(Sort.BOOL, with(keys, List.of(element)), guard));
+        }
+        if (datum instanceof Datum.Table table) {
+            Var key = table.key().renewed();
+            return new Datum.Table(key, lift(table.content(), with(keys, List.of(key)), guard));
+        }
+        if (datum instanceof Datum.Nothing) {
+            return datum;
+        }
+        throw new Unreadable("a loop changes " + Describe.kind(datum) + "; change it after the loop");
+    }
+
+    private static List<Var> with(List<Var> keys, List<Var> more) {
+        return Stream.concat(keys.stream(), more.stream()).toList();
+    }
+
+    boolean canHold(Val other) {
+        return terms(other) != null;
+    }
+
+    /** What each symbol is in the other value: itself where that has null. Null if the value has another shape. */
+    private @Nullable Map<Function, Term> terms(Val other) {
+        if (isBit) {
+            Term truth = Numbers.asBool(other);
+            return truth == null ? null : Map.of(symbols.keySet().iterator().next(), truth);
+        }
+        Val joined = Conditionals.join(IS_OLD, value, plain(other));
+        List<Term> own = Substitutions.terms(value);
+        List<Term> both = Substitutions.terms(joined);
+        if (own.size() != both.size()
+                || !Substitutions.in(joined, Map.of(IS_OLD, Literal.TRUE)).equals(value)) {
+            return null;
+        }
+        Map<Function, Term> terms = new HashMap<>();
+        for (int i = 0; i < own.size(); i++) {
+            Term term = Rewriting.substitute(both.get(i), IS_OLD, Literal.FALSE);
+            if (own.get(i) instanceof Apply apply
+                    && apply.symbol() instanceof Function symbol
+                    && symbols.containsKey(symbol)) {
+                terms.put(symbol, term);
+            } else if (!term.equals(own.get(i))) {
+                return null;
+            }
+        }
+        return terms;
+    }
+
+    List<Recurrence> recurrences(Val initial, Val next) {
+        Map<Function, Term> first = terms(initial);
+        Map<Function, Term> steps = terms(next);
+        if (first == null || steps == null) {
+            throw new Unreadable("a loop keeps values of several types in one variable; use a variable for each");
+        }
+        List<Recurrence> recurrences = new ArrayList<>();
+        symbols.forEach((symbol, each) -> {
+            Term start = Objects.requireNonNull(first.get(symbol));
+            recurrences.add(new Recurrence(
+                    symbol,
+                    each.keys(),
+                    each.guard(),
+                    start.equals(each.current()) ? each.initial() : start,
+                    Objects.requireNonNull(steps.get(symbol))));
+        });
+        return recurrences;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.values.Path;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Var;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Iterators and streams, which can be traversed once. The heap holds the source of each that is still unused. */
+final class Cursors {
+    /** With the elements of the loops and lambdas around the place where it was made, and the heap there. */
+    private record Unused(Val source, List<Var> within, Map<Object, Val> heap) {}
+
+    private Cursors() {}
+
+    static Val open(Call call, Class<?> type, Val source) {
+        Val cursor = new Val.Opaque(type, call.machine().number());
+        Map<Object, Val> heap = new LinkedHashMap<>(call.heap());
+        heap.keySet().removeIf(Val.Opaque.class::isInstance);
+        call.heap()
+                .put(cursor, new Val.Opaque(type, new Unused(source, call.path().elements(), heap)));
+        return cursor;
+    }
+
+    /** The state of an iterator within an iteration. */
+    static Val at(Val element, Path path) {
+        return new Val.Opaque(
+                Iterator.class, new Unused(new Val.Opaque(Iterator.class, element), path.elements(), Map.of()));
+    }
+
+    static Val take(Call call, Val cursor) {
+        Val source = peek(call, cursor);
+        call.heap().remove(cursor);
+        return source;
+    }
+
+    private static Val peek(Call call, Val cursor) {
+        if (call.heap().get(cursor) instanceof Val.Opaque held
+                && held.content() instanceof Unused unused
+                && unused.within.equals(call.path().elements())) {
+            Sources.requireUnaffected(call.in(unused.heap), unused.source, call.heap());
+            return unused.source;
+        }
+        throw new Unreadable(
+                "an iterator or stream that may have been used before; make a new one, as for (M m : in) does",
+                call.name());
+    }
+
+    /** A method of an iterator. */
+    static Val operate(Call call) {
+        return switch (call.name()) {
+            case "hasNext" -> hasNext(call);
+            case "next" -> next(call);
+            default ->
+                throw new Unreadable("Iterator." + call.name() + "; use for (M m : in), or removeIf", call.name());
+        };
+    }
+
+    private static Val hasNext(Call call) {
+        Val source = peek(call, call.argument(0));
+        return Val.bool(
+                current(source).isPresent() ? Literal.TRUE : Sequences.exists(call, Sources.runs(call, source)));
+    }
+
+    private static Val next(Call call) {
+        Val source = take(call, call.argument(0));
+        return current(source).orElseGet(() -> Sequences.requireFirst(call, Sources.runs(call, source)));
+    }
+
+    private static Optional<Val> current(Val source) {
+        return source instanceof Val.Opaque at && at.content() instanceof Val element
+                ? Optional.of(element)
+                : Optional.empty();
+    }
+}

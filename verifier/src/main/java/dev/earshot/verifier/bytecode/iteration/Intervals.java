@@ -1,0 +1,90 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.folds.Domain;
+import dev.earshot.verifier.bytecode.folds.Ranking;
+import dev.earshot.verifier.bytecode.folds.Validity;
+import dev.earshot.verifier.bytecode.values.Run;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Intervals of integers as runs. One of unknown length is indexed by processes, so that it can be counted. */
+final class Intervals {
+    private static final int LONGEST = 256;
+    private static final Term ZERO = Terms.integer(0);
+
+    private Intervals() {}
+
+    /** From the start up to the end, which is excluded; empty unless the length is a constant or evidently at most n. */
+    static Optional<List<Run>> of(Term start, Term end) {
+        if (Terms.sub(end, start) instanceof Literal length) {
+            return length.value() > LONGEST
+                    ? Optional.empty()
+                    : Optional.of(LongStream.range(0, length.value())
+                            .mapToObj(i -> Run.of(Literal.TRUE, boxed(Terms.add(start, Terms.integer(i)))))
+                            .toList());
+        }
+        Var process = Var.fresh("q", Sort.PID);
+        Term position = Domain.position(process);
+        Term facts = Terms.and(bounds(start), bounds(end), bounds(position));
+        if (end instanceof Bind size && Validity.follows(facts, Terms.le(ZERO, start))) {
+            Domain counted = Domain.ofProcesses(process, Rewriting.instantiate(size, List.of(process)));
+            Term index = counted.index();
+            return Optional.of(List.of(
+                    new Run(start.equals(ZERO) ? counted : counted.where(Terms.le(start, index)), boxed(index))));
+        }
+        for (Term offset : List.of(ZERO, start)) {
+            if (Validity.follows(
+                    facts, Terms.and(Terms.le(offset, start), Terms.le(end, Terms.add(offset, Terms.n()))))) {
+                Term index = Terms.add(position, offset);
+                Term inside = Terms.and(Stream.of(Terms.le(start, index), Terms.lt(index, end))
+                        .filter(bound -> !Validity.follows(facts, bound))
+                        .toList());
+                return Optional.of(List.of(new Run(byPosition(process, inside), boxed(index))));
+            }
+        }
+        return Optional.empty();
+    }
+
+    static Domain byPosition(Var process, Term member) {
+        return Domain.ofProcesses(process, member)
+                .ordered(Ranking.BY_SENDER.sortedBy(List.of(new Ranking.Key(Domain.position(process), false))));
+    }
+
+    private static Val boxed(Term index) {
+        return Val.of(index, Integer.class);
+    }
+
+    /** What is known of the counts, positions and quotients in the term. */
+    private static Term bounds(Term term) {
+        List<Term> facts = new ArrayList<>(List.of(Terms.lt(ZERO, Terms.n())));
+        Rewriting.visit(term, part -> {
+            if (part instanceof Bind count && count.is(Binder.COUNT)) {
+                facts.add(Terms.and(Terms.le(ZERO, part), Terms.le(part, Terms.n())));
+            } else if (part instanceof Apply apply && apply.symbol().equals(Function.POSITION)) {
+                facts.add(Terms.and(Terms.le(ZERO, part), Terms.lt(part, Terms.n())));
+            } else if (part instanceof Apply quotient && quotient.is(Operator.DIV)) {
+                facts.add(Terms.implies(
+                        Terms.le(ZERO, quotient.argument(0)),
+                        Terms.and(
+                                Terms.le(ZERO, part),
+                                Terms.le(Terms.mul(quotient.argument(1), part), quotient.argument(0)))));
+            }
+        });
+        return Terms.and(facts);
+    }
+}

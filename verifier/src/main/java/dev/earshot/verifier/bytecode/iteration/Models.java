@@ -1,0 +1,44 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.models.CollectionsModel;
+import dev.earshot.verifier.bytecode.values.Val;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Reads a model in place of a method of the JDK. */
+final class Models {
+    private Models() {}
+
+    static Val call(Call call, String name, Val... arguments) {
+        return call(call, CollectionsModel.class, name, List.of(arguments));
+    }
+
+    /** Reads the model of the call's own name. A null argument counts as a failure, as it mostly is in the JDK. */
+    static Val of(Call call, Class<?> models) {
+        return call(
+                call,
+                models,
+                call.name(),
+                IntStream.range(0, call.arguments().size())
+                        .mapToObj(call::nonNull)
+                        .toList());
+    }
+
+    static Val call(Call call, Class<?> models, String name, List<Val> arguments) {
+        Method model = Arrays.stream(models.getDeclaredMethods())
+                .filter(each -> each.getName().equals(name) && each.getParameterCount() == arguments.size())
+                .findFirst()
+                .orElseThrow(() -> unsupported(call));
+        Val result =
+                call.machine().call(call.machine().files.code(model), arguments, call.heap(), call.path(), call.site());
+        return result == null ? Val.Poison.WORD : result;
+    }
+
+    static Unreadable unsupported(Call call) {
+        return new Unreadable(call.name() + " is not supported here; write a loop, as in for (M m : in)", call.name());
+    }
+}

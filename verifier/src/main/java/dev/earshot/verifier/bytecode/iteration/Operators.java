@@ -1,0 +1,110 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.folds.Picks;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Target;
+import dev.earshot.verifier.bytecode.values.Substitutions;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.formula.MailboxOperator.Kind;
+import dev.earshot.verifier.formula.MailboxOperator.Tie;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Datum;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Declares the mailbox operators of folds. */
+public final class Operators implements Picks.Operators {
+    private final Call call;
+
+    private Operators(Call call) {
+        this.call = call;
+    }
+
+    static Picks picks(Call call) {
+        return new Picks(new Operators(call));
+    }
+
+    @Override
+    public boolean areAvailable() {
+        return call.machine().target.received != null;
+    }
+
+    @Override
+    public Term declare(Kind kind, Var variable, Term member, Term key, Term rank) {
+        if (!areAvailable()) {
+            throw new Unreadable(
+                    "a choice among the elements of a collection outside update; choose in update and keep the result in a field, or use anyMatch or allMatch");
+        }
+        Target target = call.machine().target;
+        Set<Var> free = new LinkedHashSet<>(List.of(target.process.orElseThrow()));
+        Stream.of(member, key, rank).forEach(term -> free.addAll(term.free()));
+        boolean chooses = kind == Kind.ANY || kind == Kind.ARG_MAX;
+        boolean isDetermined = !chooses || !rank.equals(Tie.UNKNOWN.rank());
+        if (!isDetermined) {
+            free.addAll(call.path().elements());
+        }
+        free.remove(variable);
+        List<Var> receivers = List.copyOf(free);
+        for (MailboxOperator known : target.operators) {
+            if (isDetermined
+                    && known.kind() == kind
+                    && known.rank().equals(rank)
+                    && known.receivers().equals(receivers)
+                    && known.sender().sort().equals(variable.sort())
+                    && Rewriting.substitute(known.member(), known.sender(), variable)
+                            .equals(member)
+                    && Rewriting.substitute(known.key(), known.sender(), variable)
+                            .equals(key)) {
+                return known.result();
+            }
+        }
+        Function function = Function.of(
+                call.machine().model.unused(name(kind)),
+                receivers.stream().map(Var::sort).toList(),
+                chooses ? variable.sort() : key.sort(),
+                Role.OPERATOR);
+        MailboxOperator operator = new MailboxOperator(kind, function, receivers, variable, member, key, rank);
+        target.operators.add(operator);
+        target.tentative.add(function);
+        return operator.result();
+    }
+
+    private static String name(Kind kind) {
+        return switch (kind) {
+            case MIN -> "min";
+            case MAX -> "max";
+            case SMALLEST -> "smallest";
+            case SMALLEST_MOST_OFTEN -> "mostOften";
+            case ARG_MAX -> "best";
+            case ANY -> "any";
+        };
+    }
+
+    /** Drops the operators of folds on which neither the values nor anything that the target collected depends. */
+    public static void prune(Target target, List<Datum> values) {
+        Set<Function> used = new HashSet<>();
+        Consumer<Term> use = term -> used.addAll(Rewriting.functions(term));
+        values.forEach(value -> Substitutions.terms(new Val.Data(value)).forEach(use));
+        target.defined.forEach(each -> use.accept(each.condition()));
+        target.coins.forEach(each -> use.accept(each.when()));
+        target.branches().forEach(each -> use.accept(each.taken()));
+        for (int i = target.operators.size() - 1; i >= 0; i--) {
+            MailboxOperator operator = target.operators.get(i);
+            if (target.tentative.contains(operator.function()) && !used.contains(operator.function())) {
+                target.operators.remove(i);
+            } else {
+                Stream.of(operator.member(), operator.key(), operator.rank()).forEach(use);
+            }
+        }
+    }
+}

@@ -1,0 +1,344 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.IntComparison;
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.folds.ClosedForms;
+import dev.earshot.verifier.bytecode.folds.Domain;
+import dev.earshot.verifier.bytecode.folds.Ranking;
+import dev.earshot.verifier.bytecode.folds.Subterms;
+import dev.earshot.verifier.bytecode.folds.Validity;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Equality;
+import dev.earshot.verifier.bytecode.interpretation.Machine;
+import dev.earshot.verifier.bytecode.values.Conditionals;
+import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.Path;
+import dev.earshot.verifier.bytecode.values.Run;
+import dev.earshot.verifier.bytecode.values.Substitutions;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.MailboxOperator.Tie;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Datum;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The operations on sequences that need no fold. */
+final class Sequences {
+    /** The largest k for which "at most k different values" is stated without counting. */
+    private static final int FEW = 3;
+
+    private Sequences() {}
+
+    static List<Run> concat(List<Run> a, List<Run> b) {
+        return Stream.concat(a.stream(), b.stream()).toList();
+    }
+
+    static boolean isData(Val value) {
+        return Accumulator.plain(value) instanceof Val.Data || value instanceof Val.Sequence;
+    }
+
+    /** The run over the variable that the mailbox's methods use at this place, so that equal terms are built alike. */
+    static Run entered(Call call, Run run) {
+        Var sender = call.machine().sender(call.path().elements().size());
+        boolean isTaken = call.path().elements().contains(sender)
+                || Substitutions.terms(new Val.Sequence(List.of(run))).stream()
+                        .anyMatch(term -> term.free().contains(sender));
+        return run.domain().isOfProcesses() && !isTaken ? run.as(run.domain().renamed(List.of(sender))) : run.apart();
+    }
+
+    static Term exists(Call call, List<Run> runs) {
+        return Terms.or(
+                runs.stream().map(run -> entered(call, run).domain().exists()).toList());
+    }
+
+    static Term count(Call call, List<Run> runs) {
+        return Terms.add(
+                runs.stream().map(run -> entered(call, run).domain().count()).toArray(Term[]::new));
+    }
+
+    static Val size(Call call, List<Run> runs) {
+        Term count = count(call, runs);
+        if (runs.size() != 1
+                || (runs.get(0).domain().isOfProcesses()
+                        && runs.get(0).domain().identity().isEmpty())
+                || runs.get(0).isSingle()) {
+            return Val.integer(count);
+        }
+        return new Val.Distinct(
+                count,
+                IntStream.rangeClosed(0, FEW)
+                        .mapToObj(runs.get(0).apart().domain()::atMost)
+                        .toList(),
+                true);
+    }
+
+    static List<Run> reversed(List<Run> runs) {
+        List<Run> reversed = new ArrayList<>();
+        runs.forEach(run -> reversed.add(
+                0, new Run(run.domain().ordered(run.domain().order().reversed()), run.element())));
+        return reversed;
+    }
+
+    static List<Run> unordered(List<Run> runs) {
+        if (runs.isEmpty()) {
+            return runs;
+        }
+        Run run = merged(runs);
+        return List.of(new Run(run.domain().ordered(Ranking.UNKNOWN), run.element()));
+    }
+
+    /** Reads code that runs for any of the elements, in any order, and so must change nothing. */
+    static <T> T purely(Call call, Domain domain, java.util.function.Function<Call, T> code) {
+        Path path = call.path();
+        for (Var variable : domain.variables().isEmpty() ? List.of(Var.fresh("once", Sort.BOOL)) : domain.variables()) {
+            path = path.each(variable, Literal.TRUE, false);
+        }
+        Map<Object, Val> heap = new LinkedHashMap<>(call.heap());
+        T result = code.apply(call.in(heap).on(path.when(domain.member())));
+        if (!heap.entrySet().containsAll(call.heap().entrySet())) {
+            throw new Unreadable(
+                    "a function in a stream or a comparator changes an object; change it in forEach or in a loop",
+                    call.name());
+        }
+        return result;
+    }
+
+    /** Replaces each element by a sequence. */
+    static List<Run> flatMap(Call call, List<Run> runs, BiFunction<Call, Val, List<Run>> function) {
+        List<Run> result = new ArrayList<>();
+        for (Run each : runs) {
+            Run run = entered(call, each);
+            try {
+                result.addAll(forEachOf(
+                        run.domain(), purely(call, run.domain(), inner -> function.apply(inner, run.element()))));
+            } catch (Machine.NeverReturns always) {
+                // an obligation says that there is no such element
+            }
+        }
+        return result;
+    }
+
+    /** The inner runs, once for each element of the domain. */
+    static List<Run> forEachOf(Domain outer, List<Run> inner) {
+        if (outer.variables().isEmpty() || inner.isEmpty()) {
+            return inner.stream().map(run -> run.where(outer.member())).toList();
+        }
+        Run run = merged(inner).apart();
+        Domain own = run.domain();
+        boolean isPlain = own.identity().isEmpty() && outer.identity().isEmpty();
+        boolean keepsOrder = run.isSingle()
+                || (isPlain
+                        && own.order().equals(Ranking.BY_SENDER)
+                        && outer.order().tie() == Tie.FIRST);
+        Domain both = new Domain(
+                Stream.concat(outer.variables().stream(), own.variables().stream())
+                        .toList(),
+                Terms.and(outer.member(), own.member()),
+                isPlain
+                        ? List.of()
+                        : Stream.concat(outer.distinguishing().stream(), own.distinguishing().stream())
+                                .toList(),
+                keepsOrder ? outer.order() : outer.order().withUnknownTies());
+        return List.of(new Run(both, run.element()).apart());
+    }
+
+    /** The elements of at least one run as a single run. */
+    static Run merged(List<Run> runs) {
+        return runs.size() == 1
+                ? runs.get(0)
+                : merged(
+                        merged(runs.subList(0, runs.size() / 2)).apart(),
+                        merged(runs.subList(runs.size() / 2, runs.size())).apart());
+    }
+
+    /** A new variable tells the two apart, and the variables of the other one have a fixed value. */
+    private static Run merged(Run first, Run second) {
+        Domain a = first.domain().withoutRepeats();
+        Domain b = second.domain().withoutRepeats();
+        if (first.isSingle() && second.isSingle() && Validity.follows(a.member(), Terms.not(b.member()))) {
+            return Run.of(Terms.or(a.member(), b.member()), join(a.member(), first.element(), second.element()));
+        }
+        Var isSecond = Var.fresh("second", Sort.BOOL);
+        List<Var> variables = Stream.of(List.of(isSecond), a.variables(), b.variables())
+                .flatMap(List::stream)
+                .toList();
+        Term member = Terms.ite(isSecond, Terms.and(fixed(a), b.member()), Terms.and(fixed(b), a.member()));
+        Ranking order = a.order().equals(Ranking.BY_SENDER) && b.order().equals(Ranking.BY_SENDER)
+                ? Ranking.BY_SENDER
+                : Ranking.UNKNOWN;
+        return new Run(
+                new Domain(variables, member, List.of(), order), join(isSecond, second.element(), first.element()));
+    }
+
+    private static Term fixed(Domain domain) {
+        return Terms.and(domain.variables().stream()
+                .map(each -> Terms.eq(each, Subterms.arbitrary(each.sort())))
+                .toList());
+    }
+
+    private static Val join(Term condition, Val a, Val b) {
+        Val joined = Conditionals.join(condition, a, b);
+        if (joined instanceof Val.Clash clash) {
+            throw new Unreadable(clash.message());
+        }
+        return joined;
+    }
+
+    /** The first element; arbitrary if there is none. */
+    static Val first(Call call, List<Run> runs) {
+        Val result = new Val.Data(new Datum.Nothing());
+        for (int i = runs.size() - 1; i >= 0; i--) {
+            Run run = entered(call, runs.get(i));
+            Iterator<Term> picked = Operators.picks(call)
+                    .first(run.domain(), Substitutions.terms(run.element()))
+                    .iterator();
+            Val first = Substitutions.map(run.element(), term -> picked.next());
+            result = i == runs.size() - 1 ? first : join(run.domain().exists(), first, result);
+        }
+        return result;
+    }
+
+    static Val requireFirst(Call call, List<Run> runs) {
+        call.require(exists(call, runs), "there is an element where " + call.name() + "() is called");
+        return first(call, runs);
+    }
+
+    static Val get(Call call, List<Run> runs, Term index) {
+        if (index.equals(Terms.integer(0))) {
+            return requireFirst(call, runs);
+        }
+        Term size = count(call, runs);
+        if (runs.isEmpty() || isSame(Terms.add(index, Terms.integer(1)), size)) {
+            return requireFirst(call, reversed(runs));
+        }
+        Run run = entered(call, merged(runs));
+        Domain domain = run.domain();
+        String what = "the index is within the list where get(…) is called";
+        for (Var counter : call.path().elements()) {
+            if (counter.sort() == Sort.PID && domain.isOfProcesses() && domain.isOrdered()) {
+                Map<Var, Term> at = Map.of(domain.variables().get(0), counter);
+                if (isSame(index, Rewriting.substitute(domain.index(), at))
+                        && call.path()
+                                .imply(Rewriting.substitute(domain.member(), at))
+                                .equals(Literal.TRUE)) {
+                    return Substitutions.in(run.element(), at);
+                }
+            }
+        }
+        call.require(Terms.and(Terms.le(Terms.integer(0), index), Terms.lt(index, size)), what);
+        List<Ranking.Key> keys = domain.order().keys();
+        if (domain.isOfProcesses()
+                && !keys.isEmpty()
+                && keys.get(0).term().equals(Numbers.term(run.element()))
+                && call.machine().target.received != null) {
+            Term rank = keys.get(0).descending() ? Terms.sub(size, index) : Terms.add(index, Terms.integer(1));
+            return Substitutions.map(run.element(), key -> Operators.picks(call).smallest(domain, key, rank));
+        }
+        return first(call, slice(call, runs, at -> Terms.eq(at, index)));
+    }
+
+    private static boolean isSame(Term a, Term b) {
+        return Validity.follows(Literal.TRUE, Terms.eq(a, b));
+    }
+
+    /** The elements whose index passes the test. */
+    static List<Run> slice(Call call, List<Run> runs, UnaryOperator<Term> test) {
+        List<Run> kept = new ArrayList<>();
+        for (Run run : runs) {
+            if (!run.domain().isOrdered()) {
+                throw new Unreadable(
+                        call.name() + " depends on the order of a hash table; sort the elements first", call.name());
+            }
+            kept.add(run.where(test.apply(Terms.add(
+                    count(call, runs.subList(0, kept.size())), run.domain().index()))));
+        }
+        return kept;
+    }
+
+    /** A stable sort by the comparator, or by the natural order if that is null. */
+    static List<Run> sorted(Call call, List<Run> runs, Val comparator) {
+        if (runs.isEmpty() || (runs.size() == 1 && runs.get(0).isSingle())) {
+            return runs;
+        }
+        Run run = merged(runs).apart();
+        Domain domain = run.domain();
+        Domain.Restated other = domain.another();
+        Val sign;
+        try {
+            sign = purely(
+                    call,
+                    domain,
+                    one -> purely(
+                            one,
+                            other.domain(),
+                            both -> Models.call(
+                                    both,
+                                    "compare",
+                                    comparator,
+                                    run.element(),
+                                    run.as(other).element())));
+        } catch (Machine.NeverReturns always) {
+            return runs;
+        }
+        if (sign instanceof Val.Poison) {
+            return runs;
+        }
+        List<Ranking.Key> keys = ClosedForms.sortKeys(
+                        domain, other, Numbers.test(sign, IntComparison.LT, 0), Numbers.test(sign, IntComparison.GT, 0))
+                .orElseThrow(() -> new Unreadable(
+                        "a comparator that does not compare keys; use Comparator.comparing and thenComparing",
+                        call.name()));
+        return List.of(new Run(domain.ordered(domain.order().sortedBy(keys)), run.element()));
+    }
+
+    static List<Run> distinct(Call call, List<Run> runs) {
+        if (runs.isEmpty() || merged(runs).isSingle()) {
+            return runs;
+        }
+        Run run = merged(runs);
+        Datum element = call.datum(run.element());
+        Equality.requireBuiltIn(call, element);
+        List<Term> identity = new ArrayList<>();
+        identify(element, Literal.TRUE, identity);
+        Domain domain = run.domain();
+        List<Ranking.Key> keys = domain.order().keys().stream()
+                .takeWhile(key -> identity.contains(key.term()))
+                .toList();
+        return List.of(new Run(
+                new Domain(
+                        domain.variables(),
+                        domain.member(),
+                        identity.isEmpty() ? List.of(Literal.TRUE) : identity,
+                        new Ranking(keys, Tie.UNKNOWN)),
+                run.element()));
+    }
+
+    /** Adds terms that are equal exactly for equal values. */
+    private static void identify(Datum datum, Term guard, List<Term> terms) {
+        if (datum instanceof Datum.Atom atom) {
+            terms.add(
+                    Terms.ite(guard, atom.term(), Subterms.arbitrary(atom.term().sort())));
+        } else if (datum instanceof Datum.Product product) {
+            product.components().forEach(each -> identify(each, guard, terms));
+        } else if (datum instanceof Datum.Maybe maybe) {
+            terms.add(Terms.and(guard, maybe.present()));
+            identify(maybe.content(), Terms.and(guard, maybe.present()), terms);
+        } else if (datum instanceof Datum.Choice choice) {
+            choice.cases().forEach(each -> identify(new Datum.Maybe(each.guard(), each.content(), true), guard, terms));
+        } else if (!(datum instanceof Datum.Nothing)) {
+            throw new Unreadable("distinct collections; compare each with the first one, using allMatch", "distinct");
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.specs.Pid;
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.folds.Domain;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Loop;
+import dev.earshot.verifier.bytecode.interpretation.Machine;
+import dev.earshot.verifier.bytecode.interpretation.Target;
+import dev.earshot.verifier.bytecode.values.Run;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Datum;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The elements of whatever can be iterated, as runs. */
+final class Sources {
+    /** Elements that depend on the state in which they are asked for. */
+    interface Lazy {
+        List<Run> runs(Call now);
+    }
+
+    private static final String AFFECTED =
+            "a loop changes what it goes through, or what its stream reads; go through a copy, as in new ArrayList<>(…)";
+
+    private Sources() {}
+
+    static Val view(Class<?> type, Lazy elements) {
+        return new Val.Opaque(type, elements);
+    }
+
+    static List<Run> runs(Call call, Val source) {
+        Var process = Var.fresh("q", Sort.PID);
+        if (source instanceof Val.Opaque view && view.content() instanceof Lazy lazy) {
+            return lazy.runs(call);
+        }
+        if (source instanceof Val.Mailbox mailbox) {
+            Target.Received received = call.machine().target.received;
+            Term member = received.from(mailbox, process);
+            return member.equals(Literal.FALSE)
+                    ? List.of()
+                    : List.of(new Run(Domain.ofProcesses(process, member), received.message(process)));
+        }
+        Datum datum = source instanceof Val.Data data ? data.datum() : null;
+        if (datum instanceof Datum.Members set) {
+            return List.of(new Run(
+                    Domain.ofProcesses(process, Rewriting.substitute(set.body(), set.element(), process)),
+                    Val.of(process, Pid.class)));
+        }
+        if (datum instanceof Datum.Table table) {
+            return List.of(new Run(Intervals.byPosition(process, Literal.TRUE), new Val.Data(table.at(process))));
+        }
+        if (datum instanceof Datum.Maybe option && option.optional()) {
+            return option.present().equals(Literal.FALSE)
+                    ? List.of()
+                    : List.of(Run.of(option.present(), new Val.Data(option.content())));
+        }
+        List<Run> runs = Containers.runs(call, source);
+        for (Run run : runs) {
+            if (run.element() instanceof Val.Clash clash) {
+                throw new Unreadable(clash.message(), call.name());
+            }
+        }
+        return runs;
+    }
+
+    /** The value as an element, all of whose terms can be substituted. */
+    static Val element(Call call, Val value) {
+        if (value instanceof Val.Process || value instanceof Val.Sequence) {
+            return value;
+        }
+        return Containers.element(call, value);
+    }
+
+    /** Refuses a source that reads anything in which the state differs from the heap of the call. */
+    static void requireUnaffected(Call call, Val source, Map<Object, Val> state) {
+        Map<Object, Val> masked = new LinkedHashMap<>(call.heap());
+        masked.replaceAll(
+                (key, old) -> key instanceof Loop.Local || old.equals(state.get(key)) ? old : new Val.Clash(AFFECTED));
+        if (masked.equals(call.heap())) {
+            return;
+        }
+        Machine machine = call.machine();
+        Target.Mark mark = machine.target.mark();
+        int refused = machine.refusals.mark();
+        runs(call.in(masked), source);
+        machine.target.forget(mark);
+        if (machine.refusals.mark() != refused) {
+            machine.forget(refused);
+            throw new Unreadable(AFFECTED);
+        }
+    }
+}

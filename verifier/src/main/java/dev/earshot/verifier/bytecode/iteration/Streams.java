@@ -1,0 +1,200 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Lambdas;
+import dev.earshot.verifier.bytecode.models.StreamModel;
+import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.Run;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.objectweb.asm.Type;
+
+/** Streams. Their stages are lazy views, which are read where a terminal operation runs. All elements are boxed. */
+final class Streams {
+    /** A function of any functional interface, which takes and gives boxes. */
+    record Boxing(Class<?> functional, Val function) {
+        Val apply(Call call, List<Val> boxes) {
+            Method method = Lambdas.functional(functional);
+            Type[] types = Type.getArgumentTypes(method);
+            Val result = call.applied(
+                    functional,
+                    function,
+                    call.path(),
+                    IntStream.range(0, types.length)
+                            .mapToObj(i -> call.adapted(boxes.get(i), OBJECT, types[i]))
+                            .toArray(Val[]::new));
+            if (result instanceof Val.Clash clash) {
+                throw new Unreadable(clash.message());
+            }
+            return method.getReturnType() == boolean.class
+                    ? result
+                    : call.adapted(result, Type.getReturnType(method), OBJECT);
+        }
+    }
+
+    private static final Type OBJECT = Type.getType(Object.class);
+
+    private final Call call;
+    private final Method method;
+    private final Val source;
+
+    private Streams(Call call, Method method) {
+        this.call = call;
+        this.method = method;
+        this.source = Cursors.take(call, call.argument(0));
+    }
+
+    /** A static method that makes a stream. */
+    static Val create(Call call, Method method) {
+        Val source = switch (call.name()) {
+            case "stream" -> {
+                if (call.arguments().size() != 2 || !Literal.FALSE.equals(Numbers.asBool(call.argument(1)))) {
+                    throw new Unreadable("a parallel stream; use in.stream()", "stream");
+                }
+                yield Cursors.take(call, call.argument(0));
+            }
+            case "empty" -> new Val.Sequence(List.of());
+            case "of" ->
+                method.isVarArgs()
+                        ? call.nonNull(0)
+                        : single(
+                                Literal.TRUE,
+                                Sources.element(
+                                        call,
+                                        call.adapted(call.argument(0), Type.getArgumentTypes(method)[0], OBJECT)));
+            case "ofNullable" ->
+                single(
+                        call.argument(0).isSet(),
+                        Sources.element(call, call.argument(0).target()));
+            case "concat" -> {
+                Val first = Cursors.take(call, call.argument(0));
+                Val second = Cursors.take(call, call.argument(1));
+                yield Sources.view(
+                        Iterable.class, now -> Sequences.concat(Sources.runs(now, first), Sources.runs(now, second)));
+            }
+            case "range", "rangeClosed" ->
+                new Val.Sequence(Intervals.of(
+                                call.term(0, Sort.INT),
+                                Terms.add(
+                                        call.term(1, Sort.INT),
+                                        Terms.integer(call.name().equals("range") ? 0 : 1)))
+                        .filter(runs -> method.getDeclaringClass() == IntStream.class)
+                        .orElseThrow(() -> new Unreadable(
+                                "a range whose length is neither a small constant nor at most n(); filter IntStream.range(0, n())",
+                                call.name())));
+            default -> throw Models.unsupported(call);
+        };
+        return Cursors.open(call, method.getReturnType(), source);
+    }
+
+    private static Val single(Term condition, Val element) {
+        return new Val.Sequence(List.of(Run.of(condition, element)));
+    }
+
+    static Val operate(Call call, Method method) {
+        return new Streams(call, method).operate();
+    }
+
+    private Val operate() {
+        return switch (call.name()) {
+            case "boxed", "sequential", "iterator" -> Cursors.open(call, method.getReturnType(), source);
+            case "filter" -> each((inner, result, element) -> List.of(Run.of(inner.term(result, Sort.BOOL), element)));
+            case "map", "mapToObj", "mapToInt", "mapToLong" ->
+                each((inner, result, element) -> List.of(Run.of(Literal.TRUE, Sources.element(inner, result))));
+            case "flatMap", "flatMapToInt" ->
+                each((inner, result, element) -> Sources.runs(inner, Cursors.take(inner, result)));
+            case "distinct" -> stage(Sequences::distinct);
+            case "sorted" -> {
+                Val comparator = call.arguments().size() == 1 ? Val.Data.NULL : call.nonNull(1);
+                yield stage((now, runs) -> Sequences.sorted(now, runs, comparator));
+            }
+            case "limit", "skip" -> {
+                Term length = call.term(1, Sort.INT);
+                call.require(
+                        Terms.le(Terms.integer(0), length),
+                        "the length is not negative where " + call.name() + "(…) is called");
+                yield stage((now, runs) -> Sequences.slice(
+                        now,
+                        runs,
+                        index -> call.name().equals("skip") ? Terms.le(length, index) : Terms.lt(index, length)));
+            }
+            case "count" -> Val.of(Sequences.count(call, Sources.runs(call, source)), long.class);
+            case "toList" -> new Val.Sequence(Sources.runs(call, source));
+            case "findAny" ->
+                terminal(
+                        "findFirst",
+                        Sources.view(Iterable.class, now -> Sequences.unordered(Sources.runs(now, source))));
+            case "sum" ->
+                Models.call(
+                        call,
+                        StreamModel.class,
+                        method.getReturnType() == long.class ? "sumOfLongs" : "sum",
+                        List.of(iterable()));
+            default -> terminal(call.name(), iterable());
+        };
+    }
+
+    private Val iterable() {
+        return Sources.view(Iterable.class, now -> Sources.runs(now, source));
+    }
+
+    private interface Replacement {
+        List<Run> of(Call call, Val result, Val element);
+    }
+
+    /** A stage that replaces each element, given what the function of the call makes of it. */
+    private Val each(Replacement replacement) {
+        Boxing function = new Boxing(method.getParameterTypes()[0], call.nonNull(1));
+        return stage((now, runs) -> Sequences.flatMap(now, runs, (inner, element) -> {
+            Val result = function.apply(inner, List.of(element));
+            return result instanceof Val.Poison
+                    ? List.of(Run.of(Literal.TRUE, Val.Poison.WORD))
+                    : replacement.of(inner, result, element);
+        }));
+    }
+
+    private Val stage(BiFunction<Call, List<Run>, List<Run>> change) {
+        return Cursors.open(call, method.getReturnType(), Sources.view(Iterable.class, now -> {
+            List<Run> runs = Sources.runs(now, source);
+            try {
+                return runs.stream().anyMatch(run -> run.element() instanceof Val.Poison)
+                        ? runs
+                        : change.apply(call.in(now.heap()).on(now.path()), runs);
+            } catch (Unreadable problem) {
+                call.machine().refusals.add(call.site(), problem);
+                return List.of(Run.of(Literal.TRUE, Val.Poison.WORD));
+            }
+        }));
+    }
+
+    private Val terminal(String name, Val elements) {
+        List<Val> arguments = new ArrayList<>(List.of(elements));
+        boolean isOfNumbers = method.getDeclaringClass() != Stream.class;
+        for (Class<?> type : method.getParameterTypes()) {
+            int i = arguments.size();
+            arguments.add(
+                    !type.isInterface()
+                            ? call.adapted(call.argument(i), Type.getType(type), OBJECT)
+                            : isOfNumbers ? new Val.Opaque(type, new Boxing(type, call.nonNull(i))) : call.nonNull(i));
+        }
+        Val result = Models.call(call, StreamModel.class, name, arguments);
+        Class<?> type = method.getReturnType();
+        if (!isOfNumbers || type == boolean.class || type == void.class) {
+            return result;
+        }
+        return type.isPrimitive()
+                ? call.adapted(result, OBJECT, Type.getType(type))
+                : Models.call(call, StreamModel.class, type == OptionalInt.class ? "ofInt" : "ofLong", List.of(result));
+    }
+}

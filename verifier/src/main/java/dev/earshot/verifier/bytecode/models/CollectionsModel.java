@@ -1,0 +1,100 @@
+package dev.earshot.verifier.bytecode.models;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The iterating methods of collections and maps, and of the class {@code Collections}. */
+public final class CollectionsModel {
+    private CollectionsModel() {}
+
+    static <T extends Comparable<T>> T min(Collection<T> all) {
+        return StreamModel.min(all).orElseThrow();
+    }
+
+    static <T extends Comparable<T>> T max(Collection<T> all) {
+        return StreamModel.max(all).orElseThrow();
+    }
+
+    static <T> T min(Collection<T> all, Comparator<T> order) {
+        return StreamModel.min(all, order).orElseThrow();
+    }
+
+    static <T> T max(Collection<T> all, Comparator<T> order) {
+        return StreamModel.max(all, order).orElseThrow();
+    }
+
+    static <T> int frequency(Collection<T> all, T wanted) {
+        int count = 0;
+        for (T element : all) {
+            if (Objects.equals(wanted, element)) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    static <T> boolean disjoint(Collection<T> one, Collection<T> other) {
+        return StreamModel.noneMatch(other, one::contains);
+    }
+
+    static <T> boolean contains(Collection<T> all, T wanted) {
+        return StreamModel.anyMatch(all, element -> Objects.equals(wanted, element));
+    }
+
+    static <T> boolean containsAll(Collection<T> all, Collection<T> wanted) {
+        return StreamModel.allMatch(wanted, all::contains);
+    }
+
+    static <K, V> boolean containsValue(Map<K, V> map, V wanted) {
+        return contains(map.values(), wanted);
+    }
+
+    static <K, V> void forEach(Map<K, V> map, BiConsumer<K, V> action) {
+        for (Map.Entry<K, V> entry : map.entrySet()) {
+            action.accept(entry.getKey(), entry.getValue());
+        }
+    }
+
+    static <T extends Comparable<T>> int compare(@Nullable Comparator<T> order, T a, T b) {
+        return order == null ? a.compareTo(b) : order.compare(a, b);
+    }
+
+    static <K extends Comparable<K>, V> Comparator<Map.Entry<K, V>> comparingByKey() {
+        return Comparator.comparing(Map.Entry::getKey);
+    }
+
+    static <K, V> Comparator<Map.Entry<K, V>> comparingByKey(Comparator<K> order) {
+        return Comparator.comparing(Map.Entry::getKey, order);
+    }
+
+    static <K, V extends Comparable<V>> Comparator<Map.Entry<K, V>> comparingByValue() {
+        return Comparator.comparing(Map.Entry::getValue);
+    }
+
+    static <K, V> Comparator<Map.Entry<K, V>> comparingByValue(Comparator<V> order) {
+        return Comparator.comparing(Map.Entry::getValue, order);
+    }
+
+    static <T> Function<T, T> identity() {
+        return value -> value;
+    }
+
+    static <T> Predicate<T> not(Predicate<T> test) {
+        return test.negate();
+    }
+
+    static <T> BinaryOperator<T> minBy(Comparator<T> order) {
+        return (a, b) -> order.compare(a, b) <= 0 ? a : b;
+    }
+
+    static <T> BinaryOperator<T> maxBy(Comparator<T> order) {
+        return (a, b) -> order.compare(a, b) >= 0 ? a : b;
+    }
+}

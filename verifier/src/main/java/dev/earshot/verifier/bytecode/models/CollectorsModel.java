@@ -1,0 +1,128 @@
+package dev.earshot.verifier.bytecode.models;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/** Collectors, each as a function of the whole stream. */
+public final class CollectorsModel {
+    private CollectorsModel() {}
+
+    static <T> Function<Stream<T>, List<T>> toList() {
+        return stream -> new ArrayList<>(stream.toList());
+    }
+
+    static <T> Function<Stream<T>, List<T>> toUnmodifiableList() {
+        return stream -> stream.map(Objects::requireNonNull).toList();
+    }
+
+    static <T> Function<Stream<T>, Set<T>> toSet() {
+        return toCollection(HashSet::new);
+    }
+
+    static <T> Function<Stream<T>, Set<T>> toUnmodifiableSet() {
+        return collectingAndThen(CollectorsModel.<T>toSet(), Set::copyOf);
+    }
+
+    static <T, C extends Collection<T>> Function<Stream<T>, C> toCollection(Supplier<C> factory) {
+        return stream -> {
+            C collection = factory.get();
+            stream.forEach(collection::add);
+            return collection;
+        };
+    }
+
+    static <T> Function<Stream<T>, Long> counting() {
+        return Stream::count;
+    }
+
+    static <T> Function<Stream<T>, Integer> summingInt(ToIntFunction<T> weight) {
+        return stream -> stream.mapToInt(weight).sum();
+    }
+
+    static <T> Function<Stream<T>, Long> summingLong(ToLongFunction<T> weight) {
+        return stream -> stream.mapToLong(weight).sum();
+    }
+
+    static <T> Function<Stream<T>, Optional<T>> minBy(Comparator<T> order) {
+        return stream -> stream.min(order);
+    }
+
+    static <T> Function<Stream<T>, Optional<T>> maxBy(Comparator<T> order) {
+        return stream -> stream.max(order);
+    }
+
+    static <T, U, R> Function<Stream<T>, R> mapping(Function<T, U> function, Function<Stream<U>, R> downstream) {
+        return stream -> downstream.apply(stream.map(function));
+    }
+
+    static <T, R> Function<Stream<T>, R> filtering(Predicate<T> test, Function<Stream<T>, R> downstream) {
+        return stream -> downstream.apply(stream.filter(test));
+    }
+
+    static <T, R, S> Function<Stream<T>, S> collectingAndThen(
+            Function<Stream<T>, R> collector, Function<R, S> finisher) {
+        return stream -> finisher.apply(collector.apply(stream));
+    }
+
+    static <T, K> Function<Stream<T>, Map<K, List<T>>> groupingBy(Function<T, K> classifier) {
+        return groupingBy(classifier, toList());
+    }
+
+    static <T, K, R> Function<Stream<T>, Map<K, R>> groupingBy(
+            Function<T, K> classifier, Function<Stream<T>, R> downstream) {
+        return groupingBy(classifier, HashMap::new, downstream);
+    }
+
+    static <T, K, R> Function<Stream<T>, Map<K, R>> groupingBy(
+            Function<T, K> classifier, Supplier<Map<K, R>> factory, Function<Stream<T>, R> downstream) {
+        return stream -> {
+            Map<K, R> groups = factory.get();
+            if (!groups.isEmpty()) {
+                throw new ClassCastException();
+            }
+            List<T> all = stream.toList();
+            all.stream()
+                    .map(classifier)
+                    .map(Objects::requireNonNull)
+                    .map(key -> Map.entry(
+                            key, downstream.apply(all.stream().filter(each -> key.equals(classifier.apply(each))))))
+                    .forEach(group -> groups.put(group.getKey(), group.getValue()));
+            return groups;
+        };
+    }
+
+    static <T, K, V> Function<Stream<T>, Map<K, V>> toMap(Function<T, K> key, Function<T, V> value) {
+        return toMap(key, value, (a, b) -> {
+            throw new IllegalStateException();
+        });
+    }
+
+    static <T, K, V> Function<Stream<T>, Map<K, V>> toMap(
+            Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge) {
+        return toMap(key, value, merge, HashMap::new);
+    }
+
+    static <T, K, V> Function<Stream<T>, Map<K, V>> toMap(
+            Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge, Supplier<Map<K, V>> factory) {
+        return stream -> {
+            Map<K, V> map = factory.get();
+            stream.forEach(element -> map.merge(key.apply(element), value.apply(element), merge));
+            return map;
+        };
+    }
+}

@@ -1,0 +1,46 @@
+package dev.earshot.verifier.bytecode.values;
+
+import dev.earshot.verifier.bytecode.folds.Domain;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Consecutive elements of a sequence: a value, in which the domain's variables are free, for each of their values. */
+@NullMarked
+public record Run(Domain domain, Val element) {
+    /** One element, if the condition holds. */
+    public static Run of(Term condition, Val element) {
+        return new Run(Domain.single(condition), element);
+    }
+
+    public boolean isSingle() {
+        return domain.variables().isEmpty();
+    }
+
+    public Run where(Term condition) {
+        return new Run(domain.where(condition), element);
+    }
+
+    public Run as(Domain.Restated restated) {
+        return new Run(restated.domain(), Substitutions.in(element, restated.values()));
+    }
+
+    /** The same over variables that no other term mentions. */
+    public Run apart() {
+        return as(domain.another());
+    }
+
+    /** The runs of {@code condition ? a : b}. */
+    public static List<Run> join(Term condition, List<Run> a, List<Run> b) {
+        int common = 0;
+        while (common < Math.min(a.size(), b.size()) && a.get(common).equals(b.get(common))) {
+            common++;
+        }
+        List<Run> runs = new ArrayList<>(a.subList(0, common));
+        a.subList(common, a.size()).forEach(run -> runs.add(run.where(condition)));
+        b.subList(common, b.size()).forEach(run -> runs.add(run.where(Terms.not(condition))));
+        return runs;
+    }
+}
