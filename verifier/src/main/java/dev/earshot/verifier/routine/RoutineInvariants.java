@@ -36,6 +36,7 @@ public final class RoutineInvariants {
     private final TransitionSystem system;
     private final List<StatedClaim> ofConstructors;
     private final List<StatedClaim> ofSurvivors;
+    private final List<Guess> ofSentinels;
     private final List<Stage> stages = new ArrayList<>();
 
     /** The names of the author's claims, also of those that are not asked for. */
@@ -50,6 +51,7 @@ public final class RoutineInvariants {
         List<Cell> cells = Cell.ofState(system);
         List<Cell> references = Guesses.initiallySet(system, cells);
         List<Cell> integers = cells.stream().filter(Cell::isInteger).toList();
+        this.ofSentinels = Sentinels.guesses(system, integers);
         if (references.isEmpty() && integers.isEmpty()) {
             return;
         }
@@ -112,7 +114,7 @@ public final class RoutineInvariants {
 
     /** Whether it is evident that nothing would be chosen. */
     public boolean isNeedless() {
-        return ofConstructors.isEmpty() && ofSurvivors.isEmpty() && stages.isEmpty();
+        return ofConstructors.isEmpty() && ofSurvivors.isEmpty() && ofSentinels.isEmpty() && stages.isEmpty();
     }
 
     /** Searches with the solver; the result is an argument for {@link #with}. */
@@ -124,6 +126,12 @@ public final class RoutineInvariants {
         TransitionSystem known = RecordInvariants.added(system, ofConstructors, prover);
         List<String> chosen = new ArrayList<>();
         ofConstructors.stream().filter(known.presence()::contains).forEach(guess -> chosen.add(guess.name()));
+        for (Guess guess : ofSentinels) {
+            if (new Selection(known, prover).unproved(List.of(guess)).isEmpty()) {
+                chosen.add(guess.id());
+                known = withGuesses(known, List.of(guess));
+            }
+        }
         Selection selection = new Selection(known, prover);
         for (Stage stage : stages) {
             List<Need> open = selection.open(stage.needs());
@@ -153,6 +161,9 @@ public final class RoutineInvariants {
         TransitionSystem known = system.withFound(ofConstructors.stream()
                 .filter(guess -> chosen.contains(guess.name()))
                 .toList());
+        for (Guess guess : ofSentinels) {
+            known = chosen.contains(guess.id()) ? withGuesses(known, List.of(guess)) : known;
+        }
         for (Stage stage : stages) {
             if (chosen.stream().anyMatch(id -> id.startsWith(stage.name() + " "))) {
                 known = withGuesses(

@@ -128,7 +128,7 @@ final class Selection {
     }
 
     /** The guesses whose invariants have an obligation that is not proved, given all of them. */
-    private Set<Guess> unproved(List<Guess> guesses) {
+    Set<Guess> unproved(List<Guess> guesses) {
         Map<StatedClaim, List<Guess>> claims = Guesses.stated(system, guesses);
         List<Obligation> obligations = Obligations.of(system.withFound(List.copyOf(claims.keySet())));
         Set<Guess> unproved = new LinkedHashSet<>();
