@@ -114,7 +114,10 @@ public final class ClosedForms {
      */
     public Term atEnd(Term term) {
         return Recurrence.in(
-                Recurrence.state(Recurrence.among(all, term), each -> form(each).after(domain)), term);
+                Recurrence.state(
+                        Recurrence.among(all, term),
+                        each -> forward.simplified(form(each).after(domain), !selections.isEmpty())),
+                term);
     }
 
     /**

@@ -15,8 +15,8 @@ import dev.earshot.verifier.formula.Var;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /** Names the first element of a domain by mailbox operators. One instance serves one traversal, and so one order. */
 public final class Picks {
@@ -61,7 +61,7 @@ public final class Picks {
                     && rest.isOfProcesses()
                     && operators.areAvailable()
                     && (key.descending() || key.term().sort() == Sort.INT)
-                    && tallied(rest, key.term()) == null) {
+                    && Election.withTally(rest, key.term(), operators).isEmpty()) {
                 Var sender = rest.variables().get(0);
                 Term largest = key.descending() ? key.term() : Terms.mul(-1, key.term());
                 return replaced(
@@ -78,6 +78,7 @@ public final class Picks {
             values = replaced(values, key.term(), extreme);
             rest = rest.where(Terms.eq(key.term(), extreme));
         }
+        values = elected(rest, values);
         return values.stream().anyMatch(rest::varies)
                 ? any(rest.ordered(new Ranking(List.of(), rest.order().tie())), values)
                 : values;
@@ -197,8 +198,12 @@ public final class Picks {
             return Rewriting.substitute(
                     term, sender, byPosition(sender, domain.where(isBest).member(), Tie.FIRST));
         }
-        Term byVotes = key.descending() ? highestTally(domain, term) : smallestWithHighestTally(domain, term);
-        return byVotes != null ? byVotes : operators.declare(kind, sender, domain.member(), term, Tie.FIRST.rank());
+        Optional<Term> byVotes = key.descending()
+                ? Election.withTally(domain, term, operators).map(Election::highest)
+                : Election.behind(domain, operators)
+                        .filter(it -> it.value().equals(term) && (it.needsMajority(domain) || it.areLeaders(domain)))
+                        .map(Election::winner);
+        return byVotes.orElseGet(() -> operators.declare(kind, sender, domain.member(), term, Tie.FIRST.rank()));
     }
 
     private Term extremeOf(List<Domain> parts, Ranking.Key key) {
@@ -213,52 +218,43 @@ public final class Picks {
         return best;
     }
 
-    /** The value v if the term is the number of members that have the same v as this one; else null. */
-    private static @Nullable Term tallied(Domain domain, Term term) {
-        if (!domain.isOfProcesses() || !(term instanceof Bind count) || !count.is(Binder.COUNT)) {
-            return null;
+    /**
+     * Restates "some voter has the highest tally", which the prover does not find.
+     *
+     * @param isPicked whether such a voter's value is used; "some voter has a majority" is then restated too
+     */
+    public Term simplified(Term term, boolean isPicked) {
+        Term result = term;
+        for (Term part : Subterms.find(term, each -> each instanceof Bind bind && bind.is(Binder.EXISTS))) {
+            Domain domain = new Domain(((Bind) part).variables(), ((Bind) part).body(), List.of(), Ranking.UNKNOWN);
+            Term restated = Election.behind(domain, operators)
+                    .map(election -> election.areLeaders(domain)
+                            ? election.voters().exists()
+                            : isPicked && election.needsMajority(domain) ? election.isWon(domain) : part)
+                    .orElse(part);
+            result = Subterms.replace(result, part, restated);
         }
-        Domain.Restated other = domain.another();
-        Term body = Rewriting.instantiate(count, other.domain().variables());
-        for (Term value :
-                Subterms.find(term, part -> !part.equals(term) && domain.varies(part) && Sort.isOrdered(part.sort()))) {
-            if (Validity.follows(
-                    domain.member(),
-                    Terms.eq(body, Terms.and(other.domain().member(), Terms.eq(other.of(value), value))))) {
-                return value;
-            }
-        }
-        return null;
+        return result;
     }
 
-    private Term mostOften(Domain domain, Term value) {
-        return operators.declare(
-                Kind.SMALLEST_MOST_OFTEN, domain.variables().get(0), domain.member(), value, Tie.FIRST.rank());
-    }
-
-    private @Nullable Term highestTally(Domain domain, Term term) {
-        Term value = tallied(domain, term);
-        return value == null
-                ? null
-                : Terms.count(
-                        domain.variables().get(0),
-                        Terms.and(domain.member(), Terms.eq(value, mostOften(domain, value))));
-    }
-
-    /** The least value, if the members are those voters whose value has the highest tally; else null. */
-    private @Nullable Term smallestWithHighestTally(Domain domain, Term value) {
-        for (Term tally : Subterms.find(domain.member(), part -> part instanceof Bind && domain.varies(part))) {
-            Domain voters = domain.with(Terms.and(Subterms.operands(Operator.AND, domain.member()).stream()
-                    .filter(each -> !Rewriting.contains(each, tally::equals))
-                    .toList()));
-            Term highest = value.equals(tallied(voters, tally)) ? highestTally(voters, tally) : null;
-            if (highest != null
-                    && Validity.follows(
-                            Terms.and(voters.facts(List.of(tally)), voters.exists(), Terms.le(tally, highest)),
-                            Terms.eq(domain.member(), Terms.eq(tally, highest)))) {
-                return mostOften(voters, value);
-            }
+    /** Uses that at most one value has a majority. */
+    private List<Term> elected(Domain domain, List<Term> values) {
+        Election election = values.stream().anyMatch(domain::varies)
+                ? Election.behind(domain, operators).orElse(null)
+                : null;
+        if (election == null) {
+            return values;
         }
-        return null;
+        boolean isCertain = election.needsMajority(domain);
+        if (!isCertain && !election.areLeaders(domain)) {
+            return values;
+        }
+        return replaced(
+                replaced(values, election.tally(), election.highest()),
+                election.value(),
+                Terms.ite(
+                        isCertain ? Literal.TRUE : election.isMajority(election.highest()),
+                        election.winner(),
+                        election.value()));
     }
 }

@@ -70,6 +70,21 @@ public final class Validity {
         }
     }
 
+    /** What is known of the quotients in the term. */
+    public static Term quotients(Term term) {
+        List<Term> facts = new ArrayList<>();
+        for (Term part : Subterms.find(term, each -> Subterms.is(Operator.DIV, each))) {
+            Term dividend = ((Apply) part).argument(0);
+            Term divisor = ((Apply) part).argument(1);
+            Term remainder = Terms.sub(dividend, Terms.mul(divisor, part));
+            Term zero = Terms.integer(0);
+            facts.add(Terms.implies(
+                    Terms.le(zero, dividend),
+                    Terms.and(Terms.le(zero, part), Terms.le(zero, remainder), Terms.lt(remainder, divisor))));
+        }
+        return Terms.and(facts);
+    }
+
     /** The term without the conditions that the premise decides. */
     static Term simplified(Term premise, Term term) {
         Term result = term;

@@ -196,7 +196,11 @@ final class Fold {
         Map<Object, Val> after = new LinkedHashMap<>(before);
         accumulators.forEach((key, each) -> after.put(key, Substitutions.map(each.value, forms::atEnd)));
         lists.forEach((key, list) -> after.put(key, list.after(domain, next(step, key), forms::before)));
-        Term isLeft = forms.atEnd(Terms.apply(flag));
+        boolean picksElement = step.exits().values().stream()
+                .flatMap(way -> way.state().values().stream())
+                .flatMap(value -> Substitutions.terms(value).stream())
+                .anyMatch(domain::varies);
+        Term isLeft = picks.simplified(forms.atEnd(Terms.apply(flag)), picksElement);
         Map<FlowNode, Loop.Way> exits = exits(step, forms, leaves, isLeft);
         if (!exits.isEmpty() || !accumulators.isEmpty()) {
             collectObligations(forms, exits.isEmpty(), after);

@@ -10,7 +10,6 @@ import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -71,18 +70,12 @@ final class Intervals {
 
     /** What is known of the counts, positions and quotients in the term. */
     private static Term bounds(Term term) {
-        List<Term> facts = new ArrayList<>(List.of(Terms.lt(ZERO, Terms.n())));
+        List<Term> facts = new ArrayList<>(List.of(Terms.lt(ZERO, Terms.n()), Validity.quotients(term)));
         Rewriting.visit(term, part -> {
             if (part instanceof Bind count && count.is(Binder.COUNT)) {
                 facts.add(Terms.and(Terms.le(ZERO, part), Terms.le(part, Terms.n())));
             } else if (part instanceof Apply apply && apply.symbol().equals(Function.POSITION)) {
                 facts.add(Terms.and(Terms.le(ZERO, part), Terms.lt(part, Terms.n())));
-            } else if (part instanceof Apply quotient && quotient.is(Operator.DIV)) {
-                facts.add(Terms.implies(
-                        Terms.le(ZERO, quotient.argument(0)),
-                        Terms.and(
-                                Terms.le(ZERO, part),
-                                Terms.le(Terms.mul(quotient.argument(1), part), quotient.argument(0)))));
             }
         });
         return Terms.and(facts);

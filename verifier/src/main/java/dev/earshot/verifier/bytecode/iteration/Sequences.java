@@ -59,8 +59,10 @@ final class Sequences {
     }
 
     static Term exists(Call call, List<Run> runs) {
-        return Terms.or(
-                runs.stream().map(run -> entered(call, run).domain().exists()).toList());
+        return Terms.or(runs.stream()
+                .map(run -> Operators.picks(call)
+                        .simplified(entered(call, run).domain().exists(), true))
+                .toList());
     }
 
     static Term count(Call call, List<Run> runs) {

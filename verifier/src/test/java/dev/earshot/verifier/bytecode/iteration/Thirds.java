@@ -1,0 +1,104 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
+import dev.earshot.specs.heardof.PerRound;
+import java.util.Collections;
+import java.util.List;
+
+/** OneThirdRule with its usual claims, and several ways to write its update. */
+public abstract class Thirds<V extends Comparable<V>> extends DecidingProcess<V, V> {
+    V x;
+
+    Thirds() {}
+
+    /** Runs if more than two thirds were heard. */
+    abstract void vote(Mailbox<V> in);
+
+    final void adopt(V value, long votes) {
+        x = value;
+        if (3 * votes > 2L * n()) {
+            decide(value);
+        }
+    }
+
+    @Override
+    protected void init(V input) {
+        x = input;
+    }
+
+    @Override
+    protected List<Round<?>> rounds() {
+        return List.of(new Vote());
+    }
+
+    final class Vote extends Round<V> {
+        @Override
+        public void send(Outbox<V> out) {
+            out.broadcast(x);
+        }
+
+        @Override
+        public void update(Mailbox<V> in) {
+            if (3 * in.size() > 2 * n()) {
+                vote(in);
+            }
+        }
+    }
+
+    static final class Claims<V extends Comparable<V>> implements Specification<Thirds<V>> {
+        @Override
+        public void specify(Spec<Thirds<V>> spec) {
+            spec.invariant(
+                    "a decision has two thirds behind it",
+                    g -> g.forAll(p -> !p.decided() || 3 * g.count(q -> q.x.equals(p.decision())) > 2 * g.n()));
+            Consensus.claim(spec, p -> p.x);
+            spec.termination("all decide after two good rounds")
+                    .when(PerRound.uniformMoreThan(2, 3))
+                    .then("all hold one value", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))))
+                    .when(PerRound.moreThan(2, 3))
+                    .then("all have decided", Consensus.allDecided());
+        }
+    }
+
+    public static final class NestedLoops<V extends Comparable<V>> extends Thirds<V> {
+        @Override
+        void vote(Mailbox<V> in) {
+            V best = null;
+            int most = 0;
+            for (V candidate : in) {
+                int votes = 0;
+                for (V other : in) {
+                    if (other.equals(candidate)) {
+                        votes++;
+                    }
+                }
+                if (votes > most || (votes == most && candidate.compareTo(best) < 0)) {
+                    best = candidate;
+                    most = votes;
+                }
+            }
+            adopt(best, most);
+        }
+    }
+
+    public static final class Frequencies<V extends Comparable<V>> extends Thirds<V> {
+        @Override
+        void vote(Mailbox<V> in) {
+            List<V> all = in.stream().toList();
+            int most = all.stream().mapToInt(v -> Collections.frequency(all, v)).reduce(0, Math::max);
+            adopt(
+                    all.stream()
+                            .filter(v -> Collections.frequency(all, v) == most)
+                            .sorted()
+                            .findFirst()
+                            .orElseThrow(),
+                    most);
+        }
+    }
+}
