@@ -178,6 +178,10 @@ public final class ProcessGroup implements AutoCloseable {
                     .completeOnTimeout(null, end - System.nanoTime(), TimeUnit.NANOSECONDS)
                     .join();
         }
+        if (setting.parameters().design().paired()) {
+            // aligned faults go by the number of an instance, which must not depend on how far the warm-up came
+            first = instances.size() + 1L;
+        }
     }
 
     /** Starts the faults. Those of time 0 have happened when this returns. */
