@@ -40,7 +40,7 @@ class FiguresTest {
             boolean down = setting(cell, "crash").equals("p0");
             if (loss.equals("0") || loss.equals("0.2") && down) {
                 String row = !down ? "none" : loss.equals("0") ? "p0 down" : "20 %, p0 down";
-                check(table, row, spaced(setting(cell, "timeout")), millis(cell));
+                check(table, row, spaced(setting(cell, "timeout")), millis(cell, "/latency_ns/p50"));
             }
         }
         assertThat(faults).containsOnly("");
@@ -62,7 +62,7 @@ class FiguresTest {
         Figures table = new Figures("progress");
         for (JsonNode cell : Figures.cells(folder, "progress", options)) {
             String column = setting(cell, "load").equals("sequential") ? "serial" : "window of 20";
-            double rate = cell.at("/throughput_per_s/estimate").asDouble();
+            double rate = cell.at("/decisions_per_s/estimate").asDouble();
             check(table, "ours, `" + setting(cell, "close") + "`", column, number("%,.0f", rate));
         }
         assertThat(faults).containsOnly("");
@@ -117,11 +117,11 @@ class FiguresTest {
         for (JsonNode cell : Figures.cells(folder, "shift", options)) {
             String timeout = setting(cell, "timeout");
             String row = timeout.startsWith("adaptive") ? "adaptive" : spaced(timeout);
-            double rate = cell.at("/throughput_per_s/estimate").asDouble();
+            double rate = cell.at("/decisions_per_s/estimate").asDouble();
             double decided = cell.at("/decided_fraction/estimate").asDouble();
             check(table, row, "decided in ten minutes", number("%.0f", 100 * decided));
             check(table, row, "decisions/s", number(rate < 1 ? "%.2f" : "%.1f", rate));
-            check(table, row, "latency", millis(cell));
+            check(table, row, "latency", millis(cell, "/instance_latency_ns/mean"));
         }
         assertThat(faults).containsOnly("");
     }
@@ -133,8 +133,8 @@ class FiguresTest {
         for (JsonNode cell : Figures.cells(folder, "recovery")) {
             String row = spaced(setting(cell, "journal"));
             if (setting(cell, "crash").equals("none")) {
-                double rate = cell.at("/throughput_per_s/estimate").asDouble();
-                check(table, row, "latency", millis(cell));
+                double rate = cell.at("/decisions_per_s/estimate").asDouble();
+                check(table, row, "latency", millis(cell, "/instance_latency_ns/mean"));
                 check(table, row, "decisions/s", number("%.0f", rate));
             } else {
                 double decided = cell.at("/decided_fraction/estimate").asDouble();
@@ -157,10 +157,10 @@ class FiguresTest {
         return text.replaceAll("([0-9])(m?s)\\b", "$1 $2");
     }
 
-    /** The median latency; that half of the runs did not decide is written as never. */
-    private static String millis(JsonNode cell) {
-        JsonNode median = cell.at("/latency_ns/p50/estimate");
-        return median.isNull() ? "never" : number("%.0f", median.asDouble() / 1e6);
+    /** An infinite latency is written as never. */
+    private static String millis(JsonNode cell, String path) {
+        JsonNode nanos = cell.requiredAt(path + "/estimate");
+        return nanos.isNull() ? "never" : number("%.0f", nanos.asDouble() / 1e6);
     }
 
     private static String percent(JsonNode interval) {
