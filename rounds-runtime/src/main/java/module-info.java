@@ -42,6 +42,7 @@ open module dev.earshot.runtime {
             dev.earshot.cli;
     exports dev.earshot.runtime.member;
     exports dev.earshot.runtime.metrics;
+    exports dev.earshot.runtime.model;
     exports dev.earshot.runtime.monitor;
     exports dev.earshot.runtime.node;
     exports dev.earshot.runtime.notation;

@@ -413,8 +413,9 @@ class RunCommandTest {
                 "1,x,2");
         refused("--inputs 1: input \"1\" is not true or false, which p0 takes", "BenOr", "--n", "1", "--inputs", "1");
         refused(
-                "--loss: loss is '1.5': 1.5 is not from 0 to 1; it is a probability from 0 to 1, bursts(0.1, length 5), or"
-                        + " gilbert-elliott(to-bad 0.01, to-good 0.2, good 0, bad 0.8)",
+                "--loss: loss is '1.5': 1.5 is not from 0 to 1; it is a probability from 0 to 1, bursts(0.1, length 5),"
+                        + " gilbert-elliott(to-bad 0.01, to-good 0.2, good 0, bad 0.8), or class: and the name"
+                        + " of a class that implements MessageLoss",
                 "LastVoting",
                 "--n",
                 "3",

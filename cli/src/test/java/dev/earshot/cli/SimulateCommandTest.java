@@ -8,8 +8,6 @@ import dev.earshot.runtime.faults.Delay;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -72,32 +70,25 @@ class SimulateCommandTest {
         }
     }
 
-    /** Gives other delays at each call, and notes who calls. */
+    /** Gives other delays at each call. */
     public static final class Counting implements Delay {
-        static final Set<Thread> CALLERS = ConcurrentHashMap.newKeySet();
-        private long calls;
+        private static long calls;
 
         @Override
         public long nanos(RandomGenerator random) {
-            CALLERS.add(Thread.currentThread());
+
             return 1000 * ++calls;
         }
     }
 
     @Test
-    void runs_that_may_share_state_take_one_thread() {
-        simulate(
-                "LastVoting",
-                "--n",
-                "3",
-                "--runs",
-                "9",
-                "--threads",
-                "3",
-                "--delay",
-                "class:" + Counting.class.getName());
+    void a_class_with_static_state_gives_the_same_runs_on_any_threads() {
+        String command = "LastVoting --n 3 --runs 9 --json --delay class:" + Counting.class.getName() + " --threads ";
+        Ran alone = simulate((command + 1).split(" "));
 
-        assertThat(Counting.CALLERS).hasSize(1);
+        assertThat(alone.out()).contains("\"runs\" : 9");
+        assertThat(simulate((command + 3).split(" "))).isEqualTo(alone);
+        assertThat(Counting.calls).isZero();
     }
 
     @Test

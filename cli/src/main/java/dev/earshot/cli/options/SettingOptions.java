@@ -84,7 +84,7 @@ public final class SettingOptions {
         Models models = new Models(protocol.classPath.get(console).loader(), console.directory());
         Experiment experiment = Experiment.of(entries, (text, count) -> algorithm, models);
         noteFilesRead(console, experiment);
-        return experiment.settings().get(0);
+        return experiment.onlySetting();
     }
 
     /** Says in one line for each delay file what was read from it. */

@@ -3,6 +3,7 @@ package dev.earshot.runtime.akka;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.MemberMachine;
+import dev.earshot.runtime.model.Site;
 import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.Recorder;
@@ -72,14 +73,16 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     }
 
     private MemberMachine<P> member(Pid p) {
+        Faults.Sender sender = faults.from(p, n);
+        Site.of(sender.site()).startedAt(System.nanoTime());
         return MemberMachine.builder(
-                        ProcessContext.of(protocol, n, p, settings.policy),
+                        ProcessContext.of(protocol, sender.site(), settings.policy),
                         settings.through.apply(mailboxes.from(p.index())))
                 .limits(settings.mostInstances, settings.archived)
                 .seed(settings.seed)
                 .noticesAfter(NOTICE)
                 .timersPerTick(MemberActor.TIMERS)
-                .faults(faults.from(p, n))
+                .faults(sender)
                 .overseen()
                 .retainUntilOver()
                 .build();

@@ -1,5 +1,7 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.model.Context;
+import dev.earshot.runtime.model.Site;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
@@ -55,7 +57,10 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** The index of the coordinator that was asked for last. */
     int named;
 
-    private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script) {
+    private final Context site;
+
+    private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script, Context site) {
+        this.site = site;
         this.protocol = protocol;
         this.n = n;
         this.heardOf = new long[n + 1];
@@ -63,7 +68,7 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.policy = policy;
         this.coordinators = script == null ? noted(turns(n)) : script.coordinators();
         this.types = new MessageTypes(protocol);
-        this.timeouts = timeouts(policy.timeouts(), n, protocol.rounds().size());
+        this.timeouts = timeouts(policy.timeouts(), site, protocol.rounds().size());
         this.enforced = protocol.spec().enforced().map(Spec.Enforced::claim).orElse(null);
         this.tells = protocol.spec().agreesOnOutput();
         this.pristine = protocol.make();
@@ -90,11 +95,29 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
      */
     public static <P extends RoundProcess<?, ?>> ProcessContext<P> of(
             Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script) {
+        return of(protocol, Site.alone(0, self, n), policy, script);
+    }
+
+    /** The context of a process whose policies get this clock and these random numbers. */
+    public static <P extends RoundProcess<?, ?>> ProcessContext<P> of(
+            Protocol<P> protocol, Context site, RoundPolicy policy) {
+        return of(protocol, site, policy, null);
+    }
+
+    private static <P extends RoundProcess<?, ?>> ProcessContext<P> of(
+            Protocol<P> protocol, Context site, RoundPolicy policy, Script script) {
+        int n = site.n();
+        Pid self = site.process();
         check(protocol, n, policy);
         if (self.index() >= n) {
             throw new RefusedException(self + " in a group of " + n + "; its processes are p0..p" + (n - 1));
         }
-        return new ProcessContext<>(protocol, n, self, policy, script);
+        return new ProcessContext<>(protocol, n, self, policy, script, site);
+    }
+
+    /** What the models of the process know of the run. */
+    public Context site() {
+        return site;
     }
 
     /**
@@ -118,10 +141,12 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     }
 
     /** The timeouts of the policy, which may be a user's; its exceptions are not blamed on the algorithm. */
-    private static Timeouts timeouts(TimeoutPolicy policy, int n, int roundsPerPhase) {
+    private static Timeouts timeouts(TimeoutPolicy policy, Context process, int roundsPerPhase) {
         Timeouts timeouts;
         try {
-            timeouts = policy.forProcess(n, roundsPerPhase);
+            timeouts = policy.forProcess(process, roundsPerPhase);
+        } catch (RefusedException explained) {
+            throw explained;
         } catch (Throwable thrown) {
             throw new RefusedException("the timeout policy " + policy.getClass().getName() + " threw "
                     + thrown.getClass().getSimpleName() + ": " + ProtocolException.message(thrown)

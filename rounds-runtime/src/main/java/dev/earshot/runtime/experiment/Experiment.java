@@ -64,6 +64,15 @@ public record Experiment(
                 .toList();
     }
 
+    /** The setting of a command that runs just one. */
+    public Setting onlySetting() {
+        if (settings.size() > 1) {
+            throw new BadExperimentException(List.of("--" + varied().get(0).word()
+                    + " has several values; give one, or sweep them with earshot experiment"));
+        }
+        return settings.get(0);
+    }
+
     /** Every combination of the values. */
     public static List<Map<Key, String>> grid(Map<Key, List<String>> axes) {
         List<Map<Key, String>> grid = new ArrayList<>();

@@ -64,6 +64,8 @@ final class ExperimentReader {
                 entry.where(),
                 entry.key(),
                 entry.values().stream()
+                        .flatMap(value -> Alternatives.of(value.text(), MOST_SETTINGS + 1).stream()
+                                .map(text -> new SettingLine.Value(value.where(), text)))
                         .map(value -> key.isLiteral(value.text())
                                 ? value
                                 : new SettingLine.Value(value.where(), Spelling.canonical(value.text())))

@@ -1,6 +1,5 @@
 package dev.earshot.runtime.experiment;
 
-import dev.earshot.runtime.latency.DelayFile;
 import dev.earshot.runtime.notation.Policies;
 import java.util.EnumSet;
 import java.util.List;
@@ -142,7 +141,7 @@ public enum Key {
             "independent or shared");
 
     /** Keys whose values may name a class or a file. */
-    static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL);
+    static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL, LOSS, LATER_LOSS);
 
     /** Keys that were added later, and so affect seeds only if they differ from their defaults. */
     private static final Set<Key> LATER_ADDED = EnumSet.of(
@@ -185,8 +184,7 @@ public enum Key {
         return this == PROTOCOL
                 || this == N
                 || this == INSTANCES
-                || value.startsWith("class:")
-                || DelayFile.isNamedBy(value);
+                || LinkNotation.models(value).anyMatch(Models::hasContent);
     }
 
     /** Whether results may lack the key. Its column comes after the measurements. */

@@ -298,14 +298,15 @@ public record Parameters(
 
         private Network network(int n, Key delayKey, Key lossKey) {
             Links links = read(delayKey, text -> models.links(text, n));
-            Network lossy = read(lossKey, text -> LinkNotation.losses(text, n));
+            Network lossy =
+                    read(lossKey, text -> LinkNotation.losses(text, n, links == null ? Links.NONE : links, models));
             Double duplication = read(Key.DUPLICATION, FaultNotation::probability);
             String order = read(Key.ORDER, text -> oneOf(text, "any", "fifo"));
             Capacity capacity = read(Key.BANDWIDTH, FaultNotation::capacity);
             Adversary adversary = read(Key.ADVERSARY, text -> FaultNotation.adversary(text, protocol, n));
             return problems.isEmpty()
                     ? new Network(
-                            links,
+                            lossy.links(),
                             lossy.loss(),
                             duplication,
                             capacity,

@@ -47,13 +47,9 @@ public final class Setting {
         return texts.get(Key.ENGINE).equals("processes");
     }
 
-    /**
-     * Whether its runs are known not to affect each other. They share the one object of a user's delay or policy, which
-     * may have state.
-     */
+    /** Whether its runs are known not to affect each other. */
     public boolean sharesNothing() {
-        return protocol().sharesNothing()
-                && Key.WITH_CONTENT.stream().map(texts::get).noneMatch(Models::namesClass);
+        return protocol().sharesNothing();
     }
 
     /** When a run is given up. */
@@ -69,7 +65,7 @@ public final class Setting {
     /** A line for each delay file that it reads: its name, and what was read from it. */
     public List<String> filesRead() {
         return Stream.of(Key.DELAY, Key.LATER_DELAY, Key.JOURNAL)
-                .flatMap(key -> models.summary(texts.get(key), parameters.n()).stream())
+                .flatMap(key -> models.summaries(texts.get(key), parameters.n()))
                 .distinct()
                 .toList();
     }

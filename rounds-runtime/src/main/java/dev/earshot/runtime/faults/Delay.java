@@ -1,6 +1,8 @@
 package dev.earshot.runtime.faults;
 
+import dev.earshot.runtime.model.Context;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 
@@ -80,6 +82,46 @@ public interface Delay {
                     copy.length + " measured delays; there is at least one, and none is negative");
         }
         return random -> copy[random.nextInt(copy.length)];
+    }
+
+    /** Normally distributed; a negative draw counts as 0. */
+    static Delay normal(Duration mean, Duration deviation) {
+        requireNormal(mean, deviation);
+        return random -> deviated(mean, deviation, normal(random));
+    }
+
+    /**
+     * The same, with this correlation between consecutive messages of a link: a stationary autoregressive process of order 1, made {@linkplain #perLink for each link}.
+     */
+    static Delay correlated(Duration mean, Duration deviation, double correlation) {
+        requireNormal(mean, deviation);
+        if (!(Math.abs(correlation) <= 1)) {
+            throw new IllegalArgumentException("correlation = " + correlation + "; a correlation is from -1 to 1");
+        }
+        double fresh = StrictMath.sqrt(1 - correlation * correlation);
+        return perLink(link -> {
+            double[] level = {normal(link.random())};
+            return random -> {
+                level[0] = correlation * level[0] + fresh * normal(random);
+                return deviated(mean, deviation, level[0]);
+            };
+        });
+    }
+
+    /** A delay that may have state: each link of each run gets its own from the maker. Only {@link Faults} can draw from the result. */
+    static Delay perLink(Function<Context, Delay> maker) {
+        return new PerLink(maker);
+    }
+
+    private static void requireNormal(Duration mean, Duration deviation) {
+        if (mean.isNegative() || deviation.isNegative()) {
+            throw new IllegalArgumentException(
+                    "delays with mean " + mean + " and deviation " + deviation + "; neither is negative");
+        }
+    }
+
+    private static long deviated(Duration mean, Duration deviation, double times) {
+        return (long) Math.max(0, Math.min(1e18, mean.toNanos() + times * deviation.toNanos()));
     }
 
     /** A normal deviate that is the same on every machine (G. Box, M. Muller, 1958). */

@@ -1,12 +1,16 @@
 package dev.earshot.runtime.faults;
 
+import dev.earshot.runtime.model.Context;
+import dev.earshot.runtime.model.Site;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The faults between the processes of a group: a {@link Network}, perhaps partitioned. It can be changed while a group
@@ -30,6 +34,7 @@ public final class Faults {
                             && network.adversary().delay() == 0
                             && !network.capacity().isLimited()
                             && network.linkLosses().isEmpty()
+                            && !(network.links() instanceof LossyLinks)
                             && !network.loss().hasStates()
                             && network.loss().inGood() == 0
                             && !network.fifo());
@@ -54,6 +59,7 @@ public final class Faults {
     }
 
     private final long seed;
+    private final Map<Object, Object> ofRun = new ConcurrentHashMap<>();
     private volatile Conditions conditions = Conditions.NONE;
     private Clocks clocks;
     private Journals journals;
@@ -196,6 +202,9 @@ public final class Faults {
         private final double rate;
         private final long computing;
         private final long skew;
+        private final Site site;
+        private final LinkModels<Delay> delays;
+        private final LinkModels<MessageLoss> losses;
         /** Null unless the faults are aligned. */
         private final Alignment alignment;
 
@@ -213,6 +222,9 @@ public final class Faults {
             this.rate = clocks.rate(from);
             this.computing = clocks.computing(from);
             this.skew = clocks.skew(from);
+            this.site = new Site(faults.ofRun, faults.seed, Pid.of(from), n, rate);
+            this.delays = new LinkModels<>(site.as(Site.Role.DELAY));
+            this.losses = new LinkModels<>(site.as(Site.Role.LOSS));
             this.random = new SplittableRandom(faults.seed * 31 + from);
             this.alignment = faults.aligned ? new Alignment(faults.seed, from) : null;
             this.bad = new boolean[n];
@@ -251,7 +263,7 @@ public final class Faults {
             Conditions c = faults.conditions;
             Network network = c.network;
             if (c.onlyDelays) {
-                return network.links().between(from, to).nanos(forDelay());
+                return delay(network.links(), to, now);
             }
             if (c.divides(from, to)) {
                 return LOST;
@@ -271,15 +283,39 @@ public final class Faults {
                 }
                 nanos += waits;
             }
-            if (isLost(network.loss(from, to), to)) {
+            if (isLost(network.loss(from, to), to)
+                    || (network.links() instanceof LossyLinks own && isLostBy(own, to, now))) {
                 return LOST;
             }
-            nanos += network.links().between(from, to).nanos(forDelay());
+            nanos += delay(network.links(), to, now);
             if (network.fifo()) {
                 last[to] = Math.max(last[to], now + nanos);
                 return last[to] - now;
             }
             return nanos;
+        }
+
+        private long delay(Links links, int to, long now) {
+            Delay delay = links.between(from, to);
+            while (delay instanceof PerLink each) {
+                delay = delays.of(each.maker(), to, now);
+            }
+            return delay.nanos(forDelay());
+        }
+
+        private boolean isLostBy(LossyLinks links, int to, long now) {
+            for (int i = links.losses().size() - 1; i >= 0; i--) {
+                LossyLinks.Entry entry = links.losses().get(i);
+                if (entry.links().contains(from, to)) {
+                    return losses.of(entry.maker(), to, now).isLost(random);
+                }
+            }
+            return false;
+        }
+
+        /** What the models of the process know of the run. */
+        public Context site() {
+            return site;
         }
 
         private long waits(Capacity capacity, int to, long now) {

@@ -7,6 +7,7 @@ import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
+import dev.earshot.runtime.model.Site;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -17,6 +18,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     private final int self;
     private final int n;
     private final Environment<P> environment;
+    private final Site site;
     private final MemberOutbox outbox;
     private final Deadlines<P> deadlines;
     private final Lingering<P> done;
@@ -41,6 +43,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
             LongUnaryOperator noticeDue) {
         this.self = context.self().index();
         this.n = context.n();
+        this.site = Site.of(context.site());
         this.environment = environment;
         this.outbox = outbox;
         this.deadlines = deadlines;
@@ -53,6 +56,7 @@ final class Turn<P extends RoundProcess<?, ?>> implements Effects {
     /** Sets the current time. */
     void at(long time) {
         now = time;
+        site.at(time);
         clock = environment.clock(time);
     }
 

@@ -10,6 +10,7 @@ import dev.earshot.runtime.member.Joining;
 import dev.earshot.runtime.member.Journal;
 import dev.earshot.runtime.member.MemberMachine;
 import dev.earshot.runtime.member.Recovered;
+import dev.earshot.runtime.model.Site;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.InstanceSet;
 import dev.earshot.runtime.wire.Reply;
@@ -114,6 +115,9 @@ final class Groups<P extends RoundProcess<?, ?>> {
         this.lastCleared = now;
         this.lastEvicted = now;
         this.faults = probe == null ? null : probe.faults().from(context.self(), context.n());
+        if (faults != null) {
+            Site.of(faults.site()).startedAt(now);
+        }
         this.notices = notices;
         this.invariants = invariants;
     }

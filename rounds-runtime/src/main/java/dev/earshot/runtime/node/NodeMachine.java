@@ -6,6 +6,7 @@ import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.journal.Disk;
 import dev.earshot.runtime.journal.JournalFile;
 import dev.earshot.runtime.member.Journal;
+import dev.earshot.runtime.model.Site;
 import dev.earshot.runtime.wire.Frame;
 import dev.earshot.runtime.wire.Links;
 import dev.earshot.runtime.wire.MemberStatus;
@@ -81,7 +82,9 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         this.now = ports.now();
         this.nextHeartbeat = now;
         this.notices = new Notices(self, ports::notice, ports::now);
-        this.context = ProcessContext.of(blueprint.protocol, n, Pid.of(self), settings.policy());
+        Site site = Site.alone(probe == null ? now : probe.seed(), Pid.of(self), n);
+        site.startedAt(now);
+        this.context = ProcessContext.of(blueprint.protocol, site, settings.policy());
         this.journal = Optional.ofNullable(disk)
                 .map(it -> new JournalFile<>(
                         it,

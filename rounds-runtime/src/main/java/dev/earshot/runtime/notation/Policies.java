@@ -54,6 +54,10 @@ public final class Policies {
                         call.number(1, "factor"),
                         call.span(2, "cap"),
                         call.number(3, "decay"));
+            case "random/2", "uniform/2" -> TimeoutPolicy.random(call.span(0, "least"), call.span(1, "most"));
+            case "random/4" ->
+                TimeoutPolicy.random(
+                        call.span(0, "least"), call.span(1, "most"), call.number(2, "factor"), call.span(3, "cap"));
             default -> learned(call, text);
         };
     }

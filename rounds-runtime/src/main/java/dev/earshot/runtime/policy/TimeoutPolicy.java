@@ -1,5 +1,6 @@
 package dev.earshot.runtime.policy;
 
+import dev.earshot.runtime.model.Context;
 import java.time.Duration;
 
 /**
@@ -12,6 +13,21 @@ public interface TimeoutPolicy {
 
     /** The timeouts of one process, shared by all its instances so that they can learn. */
     Timeouts forProcess(int n, int roundsPerPhase);
+
+    /** The same for a policy that needs its process, the clock or random numbers. The engines call this one. */
+    default Timeouts forProcess(Context process, int roundsPerPhase) {
+        return forProcess(process.n(), roundsPerPhase);
+    }
+
+    /** Each timeout is drawn uniformly from least to most. */
+    static TimeoutPolicy random(Duration least, Duration most) {
+        return random(least, most, 1, most);
+    }
+
+    /** The same, with a range that is multiplied by the factor each time one runs out in the instance, until it ends at the cap. */
+    static TimeoutPolicy random(Duration least, Duration most, double factor, Duration cap) {
+        return new RandomTimeout(least, most, factor, cap);
+    }
 
     /** Every round lasts at most this long. */
     static TimeoutPolicy fixed(Duration timeout) {

@@ -2,7 +2,9 @@ package dev.earshot.runtime.sim;
 
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Journals;
+import dev.earshot.runtime.faults.PerLink;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.journal.JournalCodecs;
 import dev.earshot.runtime.journal.JournalFile;
@@ -40,6 +42,7 @@ final class SimulatedJournal<P extends RoundProcess<?, ?>> implements Journal<P>
     private final MemoryDisk disk = new MemoryDisk();
     private final ProcessContext<P> context;
     private final Journals model;
+    private final Delay syncTime;
     private final RandomGenerator random;
     private final JournalCodecs codecs;
     private final List<Runnable> afterSync = new ArrayList<>();
@@ -51,6 +54,7 @@ final class SimulatedJournal<P extends RoundProcess<?, ?>> implements Journal<P>
     SimulatedJournal(ProcessContext<P> context, Journals model, RandomGenerator random) {
         this.context = context;
         this.model = model;
+        this.syncTime = PerLink.ofJournal(model.sync(), context.site());
         this.random = random;
         this.codecs = CODECS.get(context.protocol().type())
                 .computeIfAbsent(model.values(), values -> JournalCodecs.of(context.protocol(), values));
@@ -81,7 +85,7 @@ final class SimulatedJournal<P extends RoundProcess<?, ?>> implements Journal<P>
     /** Begins a sync, and returns how many nanoseconds it takes; 0 if the journal needs none. */
     long beginSync() {
         syncing = file.nextPosition() != file.position();
-        return syncing ? Math.max(0, Math.min(LONGEST_SYNC, model.sync().nanos(random))) : 0;
+        return syncing ? Math.max(0, Math.min(LONGEST_SYNC, syncTime.nanos(random))) : 0;
     }
 
     @Override

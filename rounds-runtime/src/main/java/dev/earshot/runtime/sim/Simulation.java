@@ -125,8 +125,8 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         List<ProcessContext<P>> contexts = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             int self = p;
-            contexts.add(ProcessContext.of(protocol, n, Pid.of(p), policy));
             senders.add(faults.from(Pid.of(p), n));
+            contexts.add(ProcessContext.of(protocol, senders.get(p).site(), policy));
             transports.add(through.apply((to, batch) -> post(self, to, batch)));
         }
         Journals journals = faults.journals().orElse(null);
@@ -392,7 +392,9 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
             replaced++;
             replacedMessages += old.posted();
             replacedCounts = replacedCounts == null ? old.counts() : replacedCounts.plus(old.counts());
-            members.set(process, machine(ProcessContext.of(protocol, n, Pid.of(process), policy)));
+            members.set(
+                    process,
+                    machine(ProcessContext.of(protocol, senders.get(process).site(), policy)));
             recovery.recover(members.get(process), now);
         }
         disturbed();

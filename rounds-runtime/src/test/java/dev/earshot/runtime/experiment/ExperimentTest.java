@@ -71,9 +71,9 @@ class ExperimentTest {
                         x.yaml:2: protocol is 'ToyLastVotin': there is no such protocol; it is a name that earshot list prints, with parameters as in Ate(T=2, E=2), or a class
                         x.yaml:3: n is 'none': 'none' is not a whole number from 1 on; it is a whole number from 1 on
                         x.yaml:4: unknown key 'delays'; did you mean delay?; the keys are experiment, question, repetitions, seed, until, x, rows, protocol, n, inputs, delay, loss, duplication, order, bandwidth, adversary, partition, crash, pause, compute, clocks, start, change-at, later-delay, later-loss, timeout, close, catch-up, load, instances, limit, synchrony, engine, journal, suspect-after, warm-up, random-numbers
-                        x.yaml:5: loss is '1.5': 1.5 is not from 0 to 1; it is a probability from 0 to 1, bursts(0.1, length 5), or gilbert-elliott(to-bad 0.01, to-good 0.2, good 0, bad 0.8)
-                        x.yaml:7: timeout is '5': '5' is not a time: a number and ns, us, ms, s or m, as in 20ms; it is %s, or class: and the name of a class that implements TimeoutPolicy
-                        x.yaml:8: timeout is 'backoff(5ms)': there is no such form; it is %s, or class: and the name of a class that implements TimeoutPolicy
+                        x.yaml:5: loss is '1.5': 1.5 is not from 0 to 1; it is a probability from 0 to 1, bursts(0.1, length 5), gilbert-elliott(to-bad 0.01, to-good 0.2, good 0, bad 0.8), or class: and the name of a class that implements MessageLoss
+                        x.yaml:7: timeout is '5': '5' is not a time: a number and ns, us, ms, s or m, as in 20ms; it is %s, random(150ms, 300ms), or class: and the name of a class that implements TimeoutPolicy
+                        x.yaml:8: timeout is 'backoff(5ms)': there is no such form; it is %s, random(150ms, 300ms), or class: and the name of a class that implements TimeoutPolicy
                         x.yaml:9: crash is 'p7': there is no p7 among p0 to p2; it is none, processes and times such as p0, p0@50ms, p0@50ms + p1@1s, with p0@50ms..200ms for one that comes back, with its state only if it has a journal, or random(every 1s, lasting 200ms)
                         x.yaml:10: load is 'window(0)': '0' is not a whole number from 1 on; it is sequential, window(20), or rate(100/s) for arrivals at random, so many a second
                         x.yaml:11: repetitions is 'many': 'many' is not a whole number from 1 on; it is a whole number from 1 on

@@ -84,7 +84,7 @@ public final class CodeIdentity {
      * The class and the author's classes that it uses: those of its jar, its superclasses, and those of folders, as the
      * modules of a build are.
      */
-    static List<Class<?>> classes(Class<?> type) {
+    public static List<Class<?>> classes(Class<?> type) {
         return KNOWN.get(type).classes().stream()
                 .filter(each -> isBeside(type, each))
                 .toList();

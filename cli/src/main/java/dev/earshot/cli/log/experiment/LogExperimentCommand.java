@@ -230,7 +230,7 @@ public final class LogExperimentCommand implements Command {
                 (name, size) -> any,
                 new Models(classes.loader(), console.directory()));
         SettingOptions.noteFilesRead(console, experiment);
-        var parsed = experiment.settings().get(0).parameters();
+        var parsed = experiment.onlySetting().parameters();
         return new Conditions(
                 n,
                 parsed.network().withFifo(true),

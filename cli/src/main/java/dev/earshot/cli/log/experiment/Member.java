@@ -11,6 +11,8 @@ import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.Store;
 import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
+import dev.earshot.runtime.faults.PerLink;
+import dev.earshot.runtime.model.Site;
 import java.io.InputStream;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -43,6 +45,7 @@ final class Member implements Ports, Application {
         long disk = random.nextLong() | 1;
         Store store = run.conditions
                 .sync()
+                .map(time -> PerLink.ofJournal(time, links.site()))
                 .<Store>map(time -> new VirtualStore(disk, done -> sync(time, done)))
                 .orElseGet(() -> new MemoryStore(disk));
         Settings settings = new Settings(run.conditions.timeout(), ENDLESS_PATIENCE, 0, SNAPSHOT_BYTES);
@@ -98,6 +101,7 @@ final class Member implements Ports, Application {
 
     private void sync(Delay time, Runnable done) {
         run.syncs++;
+        Site.of(links.site()).at(now());
         run.time.after(time.nanos(random), () -> take(done));
     }
 

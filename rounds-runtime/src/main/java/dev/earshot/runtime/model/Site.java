@@ -1,0 +1,129 @@
+package dev.earshot.runtime.model;
+
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.api.Internal;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The engines' side of a context. Not thread-safe.
+ *
+ * @hidden
+ */
+@Internal
+public final class Site implements Context {
+    /** What a model other than the timeout policy is for. Each role has its own random numbers; add new ones at the end. */
+    public enum Role {
+        DELAY,
+        LOSS,
+        JOURNAL,
+        SYNCHRONISER
+    }
+
+    /** What all sites of one process share. */
+    private static final class Time {
+        long origin;
+        long now;
+    }
+
+    private final Map<Object, Object> ofRun;
+    private final long seed;
+    private final Pid process;
+    private final Pid receiver;
+    private final int n;
+    private final double rate;
+    private final Time time;
+    private @Nullable RandomGenerator random;
+
+    /**
+     * The site of a process whose clock runs at this rate.
+     *
+     * @param ofRun a thread-safe map that the sites of one run share
+     */
+    public Site(Map<Object, Object> ofRun, long seed, Pid process, int n, double rate) {
+        this(ofRun, mix(seed, process.index()), process, process, n, rate, new Time());
+    }
+
+    private Site(Map<Object, Object> ofRun, long seed, Pid process, Pid receiver, int n, double rate, Time time) {
+        this.ofRun = ofRun;
+        this.seed = seed;
+        this.process = process;
+        this.receiver = receiver;
+        this.n = n;
+        this.rate = rate;
+        this.time = time;
+    }
+
+    /** The site of a process that shares nothing with the others. */
+    public static Site alone(long seed, Pid process, int n) {
+        return new Site(new ConcurrentHashMap<>(), seed, process, n, 1);
+    }
+
+    /** The site behind a context. One that Earshot did not make gets a site with the seed 0. */
+    public static Site of(Context context) {
+        return context instanceof Site site ? site : alone(0, context.process(), context.n());
+    }
+
+    /** The context of another model of this process. */
+    public Site as(Role role) {
+        return new Site(ofRun, mix(seed, role.ordinal()), process, receiver, n, rate, time);
+    }
+
+    /** The context of a link from this process. */
+    public Site towards(int to) {
+        return new Site(ofRun, mix(seed, ~to), process, Pid.of(to), n, 1, time);
+    }
+
+    /** Sets when the run began, for a driver whose clock does not start at 0. */
+    public void startedAt(long origin) {
+        time.origin = origin;
+        time.now = origin;
+    }
+
+    /** Sets the driver's time, for all sites of the process. */
+    public void at(long now) {
+        time.now = now;
+    }
+
+    /** The one object that the run has under this key. */
+    public <T> T ofRun(Object key, Class<T> type, Supplier<T> first) {
+        return type.cast(ofRun.computeIfAbsent(key, absent -> first.get()));
+    }
+
+    @Override
+    public int n() {
+        return n;
+    }
+
+    @Override
+    public Pid process() {
+        return process;
+    }
+
+    @Override
+    public Pid receiver() {
+        return receiver;
+    }
+
+    @Override
+    public long now() {
+        long elapsed = time.now - time.origin;
+        return rate == 1 ? elapsed : (long) (elapsed * rate);
+    }
+
+    @Override
+    public RandomGenerator random() {
+        if (random == null) {
+            random = new SplittableRandom(seed);
+        }
+        return random;
+    }
+
+    private static long mix(long seed, long value) {
+        return new SplittableRandom(seed + (2 * value + 1) * 0xaf251af3b0f025b5L).nextLong();
+    }
+}
