@@ -91,7 +91,9 @@ public final class Notes {
         if (done.plan().clocks() != null) {
             List<String> names = done.plan().setup().protocol().fields().names();
             notes.add("of the phases after the first only the order is kept, also in "
-                    + Arrays.stream(done.plan().clocks()).mapToObj(names::get).toList()
+                    + Arrays.stream(done.plan().clocks().indices())
+                            .mapToObj(names::get)
+                            .toList()
                     + "; random runs of " + ClockTrial.phases(options.n())
                     + " phases and a later copy of every state showed no difference");
         }

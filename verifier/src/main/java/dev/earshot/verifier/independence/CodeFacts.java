@@ -96,6 +96,14 @@ public record CodeFacts(
         return reach.uses().contains(Known.Use.COUNTS_VALUES);
     }
 
+    /** Whether a process may store a sum in a field. */
+    public static <P extends RoundProcess<?, ?>> boolean increments(Protocol<P> protocol) {
+        Reach reach = new Reach(new Classes(protocol.type()));
+        begin(reach, protocol, List.of());
+        reach.finish();
+        return reach.increments();
+    }
+
     private static boolean isStateField(Class<?> process, String name) {
         for (Class<?> c = process; c != RoundProcess.class; c = c.getSuperclass()) {
             for (Field field : c.getDeclaredFields()) {

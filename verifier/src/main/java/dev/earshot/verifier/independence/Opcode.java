@@ -14,6 +14,8 @@ final class Opcode {
     static final int ASTORE_0 = 75;
     static final int IASTORE = 79;
     static final int SASTORE = 86;
+    static final int IADD = 96;
+    static final int LADD = 97;
     static final int IINC = 132;
     static final int IF_ACMPEQ = 165;
     static final int IF_ACMPNE = 166;

@@ -1,81 +1,89 @@
 package dev.earshot.verifier.independence;
 
+import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.walk.Choices;
-import dev.earshot.verifier.formula.walk.TermMemo;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
-import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
+import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
- * Finds out what a relation and claims use the number of the phase for.
- *
- * <p>Let φ be the phase. An explored state of a phase φ after the first represents states of other phases whose clocks
- * have the same order. Clock values from 1 to φ change, while 0 and φ + 1 keep their roles. So a comparison between any
- * two of the clocks, 0 and φ + 1 has the same result in all these states. The same holds for {@code clock <= φ}, but
- * not for {@code clock = φ}.
+ * Finds the coarsest {@link Clocks} under which a relation and its claims cannot tell a state from the one that stands for
+ * it. Each comparison must have one result in both, and each phase that is stored must be early, recent, or a copy.
  */
+@NullMarked
 final class PhaseUse {
-    /** What an integer term denotes. */
-    private enum Kind {
-        /** A number that has nothing to do with phases. */
-        PLAIN,
-        /** The literal 0, which both kinds of numbers can be. */
-        ZERO,
-        /** The literal 1, which may be compared with a clock to see whether that is 0. */
-        ONE,
-        /** A clock, or the number of the next phase, or 0. */
-        CLOCK,
-        /** The number of the phase. */
-        PHASE,
-        /** The number of the next phase. */
-        NEXT_PHASE
-    }
+    /** The limit on early and recent phases and on the period, each of which multiplies the states. */
+    static final int MOST_PHASES = 64;
 
-    /** Thrown where a number of a phase is used for something else. */
-    private static final class Other extends RuntimeException {
+    /** Thrown where a phase is used in another way. */
+    private static final class Obstacle extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        Other() {
-            super(null, null, false, false);
+        Obstacle(String what) {
+            super(what, null, false, false);
         }
     }
 
     private final TransitionSystem system;
+    private final Magnitudes magnitudes;
+    private final int n;
+    private final BiFunction<RoundRelation, String, CodePlace> assignments;
     private final List<StatedClaim> claims = new ArrayList<>();
-    /** The functions that hold numbers of phases: fields at each moment, and results of mailbox operators. */
-    private final Set<Function> clocks = new HashSet<>();
-    /** The fields among them, as at the start of a round. */
-    private final Set<Function> clockFields = new HashSet<>();
-
-    /** Like {@link #checked}, valid until another clock is found. */
-    private final TermMemo<Kind> kinds = new TermMemo<>();
-
+    private final Map<Function, Long> scales = new HashMap<>();
     private final Set<Term> checked = new HashSet<>();
-
-    private boolean usesPhase;
+    private Supplier<Object> place = () -> "init";
     private Phases.Numbering coordinators;
+    private boolean usesPhase;
+    private boolean storesSentinel;
+    private int early = -1;
+    private int recent;
+    private int ahead;
+    private int period = 1;
 
-    /** @param coordinators how code outside the relation asks for them */
-    PhaseUse(TransitionSystem system, Set<String> names, Phases.Numbering coordinators) {
-        this.coordinators = coordinators;
+    /**
+     * An analysis for a group of n.
+     *
+     * @param coordinators how code outside the relation asks for them
+     * @param assignments where a round assigns a field
+     */
+    PhaseUse(
+            TransitionSystem system,
+            int n,
+            Map<String, Integer> parameters,
+            Set<String> names,
+            Phases.Numbering coordinators,
+            BiFunction<RoundRelation, String, CodePlace> assignments) {
         this.system = system;
+        this.n = n;
+        this.magnitudes = new Magnitudes(system, n, parameters);
+        this.coordinators = coordinators;
+        this.assignments = assignments;
         system.claims().stream().filter(claim -> names.contains(claim.name())).forEach(claims::add);
         system.assumptions().stream()
                 .filter(claim -> names.contains(claim.name()))
@@ -93,286 +101,231 @@ final class PhaseUse {
 
     Phases phases() {
         try {
-            while (findClocks()) {
-                // each one may make others
-            }
-            check();
-        } catch (Other e) {
-            return Phases.NOT_SEEN;
+            system.rounds().forEach(this::check);
+            place = () -> "init";
+            system.initial().updates().forEach(this::store);
+            claims.forEach(claim -> claim.at().forEach(at -> {
+                place = claim::where;
+                check(at.formula());
+                check(at.defined());
+            }));
+            return new Phases(
+                    usesPhase || !scales.isEmpty() ? Phases.Kind.CLOCKS : Phases.Kind.NOTHING,
+                    clocks(),
+                    coordinators,
+                    "");
+        } catch (Obstacle e) {
+            return Phases.blocked(place.get() + " " + e.getMessage());
         }
-        if (coordinators == Phases.Numbering.ANY) {
-            return Phases.NOT_SEEN;
-        }
-        return usesPhase || !clockFields.isEmpty()
-                ? new Phases(Phases.Kind.CLOCKS, fields(), coordinators)
-                : new Phases(Phases.Kind.NOTHING, List.of(), coordinators);
     }
 
-    /** The indices of the fields, each of which is one number. */
-    private List<Integer> fields() {
-        List<Integer> fields = new ArrayList<>();
-        int found = 0;
+    private Clocks clocks() {
+        Map<Integer, Layout> fields = new LinkedHashMap<>();
         for (int f = 0; f < system.variables().size(); f++) {
-            if (system.variables().get(f).layout() instanceof Layout.Plain plain
-                    && plain.type() == int.class
-                    && clockFields.contains(plain.function())) {
-                fields.add(f);
-                found++;
+            Layout layout = system.variables().get(f).layout();
+            place = system.variables().get(f)::name;
+            require(
+                    Clocks.canMove(layout, scales.keySet()),
+                    "is a field that holds phases, but not as a fixed number of ints or longs");
+            if (layout.functions().stream().anyMatch(scales::containsKey)) {
+                fields.put(f, layout);
             }
         }
-        if (found < clockFields.size()) {
-            throw new AssertionError("clocks that are no fields: " + clockFields);
-        }
-        return fields;
+        boolean isPlain = early <= 0
+                && recent == 0
+                && ahead <= 1
+                && period == 1
+                && !storesSentinel
+                && !magnitudes.hasCounter()
+                && Set.of(1L).containsAll(scales.values())
+                && fields.values().stream()
+                        .allMatch(it -> it instanceof Layout.Plain plain && plain.type() == int.class);
+        return new Clocks(fields, scales, isPlain ? 0 : early, recent, isPlain ? 1 : ahead, period, isPlain);
     }
 
-    /** Whether one more function is seen to hold numbers of phases. */
-    private boolean findClocks() {
-        int before = clocks.size();
-        for (RoundRelation round : system.rounds()) {
-            for (MailboxOperator operator : round.operators()) {
-                boolean isNumber = operator.function().result() == Sort.INT;
-                if (isNumber && isOfPhases(operator.key())) {
-                    addClock(operator.function());
-                }
-            }
-            for (Layout.Update update : round.updates()) {
-                if (update.function().result() == Sort.INT && isOfPhases(update.value())) {
-                    addField(update.function());
-                }
-            }
-        }
-        return clocks.size() > before;
-    }
-
-    private void addClock(Function function) {
-        if (clocks.add(function)) {
-            kinds.clear();
-            checked.clear();
-        }
-    }
-
-    private void addField(Function field) {
-        boolean isPlain = system.variables().stream()
-                .anyMatch(variable -> variable.layout() instanceof Layout.Plain plain
-                        && plain.type() == int.class
-                        && plain.function() == field);
-        if (!isPlain) {
-            throw new Other();
-        }
-        clockFields.add(field);
-        for (Tense moment : Tense.values()) {
-            addClock(moment.of(field));
-        }
-    }
-
-    /** Whether some number that the term may be is that of a phase. */
-    private boolean isOfPhases(Term term) {
-        return Choices.outcomes(term).stream().anyMatch(outcome -> !isPlain(kind(outcome)));
-    }
-
-    private void check() {
-        for (Layout.Update update : system.initial().updates()) {
-            value(update);
-        }
-        system.initial().coins().forEach(coin -> truth(coin.when()));
-        defined(system.initial().defined());
-        for (RoundRelation round : system.rounds()) {
-            truth(round.sends());
-            round.message().map(term -> {
-                message(term);
-                return term;
-            });
-            round.updates().forEach(this::value);
-            round.coins().forEach(coin -> truth(coin.when()));
-            round.branches().forEach(branch -> truth(branch.taken()));
-            defined(round.defined());
-            defined(round.waiting().orElseThrow(Other::new));
-            for (MailboxOperator operator : round.operators()) {
-                truth(operator.member());
-                plain(operator.rank());
-                key(operator);
+    /** The parts that know their line come first. */
+    private void check(RoundRelation round) {
+        round.branches().forEach(branch -> {
+            place = branch::where;
+            check(branch.taken());
+        });
+        check(round.defined());
+        place = round::where;
+        check(round.waiting().orElseThrow(() -> new Obstacle("is in a round whose enough() verify cannot read")));
+        system.variables().forEach(field -> {
+            place = () -> assignments.apply(round, field.name());
+            round.updates().stream()
+                    .filter(update -> field.functions().contains(update.function()))
+                    .forEach(this::store);
+        });
+        place = round::where;
+        check(round.sends());
+        round.message().map(term -> {
+            check(term);
+            usesPhase |= !isPlain(term);
+            return term;
+        });
+        round.coins().forEach(coin -> check(coin.when()));
+        for (MailboxOperator operator : round.operators()) {
+            Stream.of(operator.member(), operator.rank(), operator.key()).forEach(this::check);
+            require(isPlain(operator.rank()), "uses a phase as a rank");
+            if (operator.key().sort() == Sort.INT) {
+                compare(operator.key(), operator.key(), 0);
             }
         }
-        for (StatedClaim claim : claims) {
-            claim.at().forEach(at -> {
-                truth(at.formula());
-                defined(at.defined());
-            });
+    }
+
+    private void check(List<Definedness> conditions) {
+        for (Definedness each : conditions) {
+            place = each::where;
+            check(each.condition());
         }
     }
 
-    private void defined(List<Definedness> conditions) {
-        conditions.forEach(each -> truth(each.condition()));
-    }
-
-    /** What is in a message is a clock wherever it is one; what it is compared with is seen where it is received. */
-    private void message(Term term) {
-        if (term.sort() == Sort.INT) {
-            Kind kind = kind(term);
-            if (kind == Kind.PHASE) {
-                throw new Other();
-            }
-        } else {
-            truth(term);
-        }
-    }
-
-    private void key(MailboxOperator operator) {
-        if (operator.key().sort() != Sort.INT) {
-            truth(operator.key());
+    private void store(Layout.Update update) {
+        check(update.value());
+        long scale = update.function().result() == Sort.INT ? magnitudes.scale(update.function()) : 0;
+        if (scale == 0) {
             return;
         }
-        Kind kind = kind(operator.key());
-        if (kind == Kind.PHASE || clocks.contains(operator.function()) && kind == Kind.PLAIN) {
-            throw new Other();
-        }
-    }
-
-    private void value(Layout.Update update) {
-        if (update.function().result() != Sort.INT) {
-            truth(update.value());
-            return;
-        }
-        Kind kind = kind(update.value());
-        boolean fits = clockFields.contains(update.function())
-                ? kind == Kind.CLOCK || kind == Kind.NEXT_PHASE || kind == Kind.ZERO
-                : kind == Kind.PLAIN || kind == Kind.ZERO || kind == Kind.ONE;
-        if (!fits) {
-            throw new Other();
-        }
-    }
-
-    /** What an integer is; checks what is inside. */
-    private Kind kind(Term term) {
-        return kinds.of(term, this::classify);
-    }
-
-    private Kind classify(Term term) {
-        if (term instanceof Literal literal) {
-            return literal.value() == 0 ? Kind.ZERO : literal.value() == 1 ? Kind.ONE : Kind.PLAIN;
-        }
-        if (term instanceof Bind bind) {
-            truth(bind.body());
-            return Kind.PLAIN;
-        }
-        if (!(term instanceof Apply apply)) {
-            return Kind.PLAIN;
-        }
-        if (apply.is(Vocabulary.PHASE)) {
-            return Kind.PHASE;
-        }
-        if (apply.is(Operator.ITE)) {
-            truth(apply.argument(0));
-            return joined(kind(apply.argument(1)), kind(apply.argument(2)));
-        }
-        if (apply.is(Operator.ADD) && isNextPhase(apply)) {
-            return Kind.NEXT_PHASE;
-        }
-        boolean isClock = apply.symbol() instanceof Function function && clocks.contains(function);
-        for (Term argument : apply.arguments()) {
-            plain(argument);
-        }
-        return isClock ? Kind.CLOCK : Kind.PLAIN;
-    }
-
-    private static boolean isNextPhase(Apply sum) {
-        Term one = sum.argument(0);
-        Term other = sum.argument(1);
-        return sum.arguments().size() == 2 && (isPhase(one) && isOne(other) || isPhase(other) && isOne(one));
-    }
-
-    private static boolean isPhase(Term term) {
-        return term instanceof Apply apply && apply.is(Vocabulary.PHASE);
-    }
-
-    private static boolean isOne(Term term) {
-        return term instanceof Literal literal && literal.sort() == Sort.INT && literal.value() == 1;
-    }
-
-    private static boolean isPlain(Kind kind) {
-        return kind == Kind.PLAIN || kind == Kind.ZERO || kind == Kind.ONE;
-    }
-
-    private static Kind joined(Kind one, Kind other) {
-        if (one == other) {
-            return one;
-        }
-        if (isPlain(one) && isPlain(other)) {
-            return Kind.PLAIN;
-        }
-        boolean clocks = one != Kind.PHASE
-                && one != Kind.PLAIN
-                && one != Kind.ONE
-                && other != Kind.PHASE
-                && other != Kind.PLAIN
-                && other != Kind.ONE;
-        if (!clocks) {
-            throw new Other();
-        }
-        return Kind.CLOCK;
-    }
-
-    /** Checks a part that must have nothing to do with phases as a number. */
-    private void plain(Term term) {
-        if (term.sort() == Sort.INT) {
-            if (!isPlain(kind(term))) {
-                throw new Other();
+        scales.put(update.function(), scale);
+        Term old = Terms.apply(update.function(), List.copyOf(update.arguments()));
+        List<Magnitude> values =
+                new ArrayList<>(update.value().equals(old) ? List.of() : magnitudes.of(update.value()));
+        // a counter is as recent before the round as after it
+        magnitudes.of(old).stream().filter(each -> each.phase() != 0).forEach(values::add);
+        for (Magnitude value : values) {
+            if (value.isPlain()) {
+                storesSentinel |= value.least() < 0 || value.greatest() > 0;
+                tellEarly(value, scale, "stores other numbers in a field that holds phases");
+            } else if (!value.equals(Magnitude.timestamp(scale))) {
+                String what = "stores a number that is computed from a phase or a timestamp";
+                require(value.phase() == scale && !value.hasTimestamp(), what);
+                recent = raised(recent, 1 - Math.floor(value.least() / scale), what);
+                ahead = raised(ahead, Math.floor(value.greatest() / scale), what);
             }
-        } else {
-            truth(term);
         }
     }
 
-    /** Checks a term that is no number. */
-    private void truth(Term term) {
+    private void check(Term term) {
         if (!checked.add(term)) {
             return;
         }
         if (term instanceof Bind bind) {
-            truth(bind.body());
+            check(bind.body());
         } else if (term instanceof Apply apply) {
+            apply.arguments().forEach(this::check);
             if (apply.is(Vocabulary.COORDINATOR)) {
-                coordinator(apply.argument(0));
-            } else if (apply.arguments().size() == 2
-                    && apply.argument(0).sort() == Sort.INT
-                    && (apply.is(Operator.EQ) || apply.is(Operator.LT) || apply.is(Operator.LE))) {
-                compare(apply, kind(apply.argument(0)), kind(apply.argument(1)));
-            } else {
-                apply.arguments().forEach(this::plain);
+                magnitudes.of(apply.argument(0)).forEach(this::coordinator);
+            } else if (!apply.arguments().stream().allMatch(this::isPlain)) {
+                admit(apply);
             }
         }
     }
 
-    private void coordinator(Term number) {
-        Kind kind = kind(number);
-        if (kind == Kind.CLOCK) {
-            throw new Other();
+    /** An operation on a number that grows with the phase. */
+    private void admit(Apply apply) {
+        if (apply.is(Operator.EQ) || apply.is(Operator.LE) || apply.is(Operator.LT)) {
+            compare(apply.argument(0), apply.argument(1), apply.is(Operator.LT) ? 1 : 0);
+            if (apply.is(Operator.EQ)) {
+                compare(apply.argument(1), apply.argument(0), 0);
+            }
+        } else if (apply.is(Operator.DIV)) {
+            repeat(apply.argument(0), ((Literal) apply.argument(1)).value());
+            // division truncates toward 0
+            compare(Terms.integer(0), apply.argument(0), 0);
+        } else if (apply.symbol() instanceof Function function && function.role() == Role.RING) {
+            repeat(apply.argument(0), n);
+        } else {
+            require(
+                    apply.is(Operator.ADD) || apply.is(Operator.MUL) || apply.is(Operator.ITE),
+                    "uses a phase as a key or an index");
         }
-        coordinators = coordinators.and(isPlain(kind) ? Phases.Numbering.CONSTANT : Phases.Numbering.BY_PHASE);
     }
 
-    private void compare(Apply comparison, Kind left, Kind right) {
-        if (isPlain(left) && isPlain(right)) {
+    /** The number matters modulo this.  */
+    private void repeat(Term number, long modulus) {
+
+        for (Magnitude each : magnitudes.of(number)) {
+            require(!each.hasTimestamp(), "divides a timestamp");
+            long own = Math.abs(modulus) / gcd(modulus, each.phase());
+            period =
+                    raised(period, (double) (own / gcd(own, period)) * period, "takes the phase modulo a large number");
+        }
+        usesPhase = true;
+    }
+
+    private static long gcd(long one, long other) {
+        return BigInteger.valueOf(one).gcd(BigInteger.valueOf(other)).longValue();
+    }
+
+    private void coordinator(Magnitude number) {
+        boolean isPhase =
+                number.phase() == 1 && !number.hasTimestamp() && number.least() >= 0 && number.greatest() <= 1;
+        coordinators = coordinators.and(number.isPlain() ? Phases.Numbering.CONSTANT : Phases.Numbering.BY_PHASE);
+        require(
+                (number.isPlain() || isPhase) && coordinators != Phases.Numbering.ANY,
+                "numbers coordinators neither by constants alone nor by phase() and phase() + 1 alone");
+    }
+
+    /** Makes {@code left + slack <= right} observable. */
+    private void compare(Term left, Term right, long slack) {
+        for (Magnitude difference : magnitudes.of(left, right)) {
+            Magnitude form = difference.plus(slack);
+            boolean falls = form.added() == 0 && (form.subtracted() != 0 || form.phase() < 0);
+            // x <= 0 is the negation of 1 - x <= 0
+            if (!form.isPlain()) {
+                tellSign(falls ? form.negated().plus(1) : form);
+            }
+        }
+    }
+
+    private void tellSign(Magnitude form) {
+        // as in a test for overflow, the offset may outweigh all that a run can reach
+        long phases = Limits.ROUNDS / system.rounds().size() + (form.hasTimestamp() ? 2L * MOST_PHASES : 0);
+        double reach = (double) phases
+                * Math.max(form.added() + Math.max(0, form.phase()), form.subtracted() + Math.max(0, -form.phase()));
+        if (form.least() > reach || form.greatest() <= -reach) {
             return;
         }
         usesPhase = true;
-        boolean isOfClocks = isClockLike(left) && isClockLike(right);
-        boolean isWhetherOfNext = comparison.is(Operator.LE) && left == Kind.CLOCK && right == Kind.PHASE
-                || comparison.is(Operator.LT) && left == Kind.PHASE && right == Kind.CLOCK;
-        boolean isWhetherZero = comparison.is(Operator.LE) && left == Kind.ONE && right == Kind.CLOCK
-                || comparison.is(Operator.LT) && left == Kind.CLOCK && right == Kind.ONE;
-        // phase 0 stands for itself only
-        boolean isWhetherFirst = left == Kind.PHASE && right == Kind.ZERO
-                || left == Kind.ZERO && right == Kind.PHASE
-                || comparison.is(Operator.LE) && left == Kind.ONE && right == Kind.PHASE
-                || comparison.is(Operator.LT) && left == Kind.PHASE && right == Kind.ONE;
-        if (!isOfClocks && !isWhetherOfNext && !isWhetherZero && !isWhetherFirst) {
-            throw new Other();
+        if (form.subtracted() != 0) {
+            require(
+                    form.added() == form.subtracted() && form.phase() == 0 && form.least() >= 0 && form.greatest() <= 1,
+                    "computes with timestamps, beyond comparing them");
+        } else if (form.added() == 0 || form.phase() == 0) {
+            tellEarly(
+                    form.negated(),
+                    form.added() + form.phase(),
+                    "compares a phase with a number that may exceed " + MOST_PHASES);
+        } else {
+            require(form.phase() == -form.added(), "computes with timestamps, beyond comparing them");
+            recent = raised(
+                    recent,
+                    Math.ceil((form.greatest() + form.added() - 1) / form.added()),
+                    "compares the age of a timestamp with a number that may exceed " + MOST_PHASES);
         }
     }
 
-    private static boolean isClockLike(Kind kind) {
-        return kind == Kind.CLOCK || kind == Kind.NEXT_PHASE || kind == Kind.ZERO;
+    /** Keeps the phases up to the offset apart, unless no run gets that far. */
+    private void tellEarly(Magnitude threshold, long scale, String otherwise) {
+        if (threshold.least() / scale < Limits.ROUNDS / (double) system.rounds().size() + MOST_PHASES + 1) {
+            early = raised(early, Math.floor(threshold.greatest() / scale), otherwise);
+        }
+    }
+
+    private static int raised(int bound, double needed, String otherwise) {
+        require(needed <= MOST_PHASES, otherwise);
+        return (int) Math.max(bound, needed);
+    }
+
+    private boolean isPlain(Term term) {
+        return term.sort() != Sort.INT || magnitudes.of(term).stream().allMatch(Magnitude::isPlain);
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new Obstacle(otherwise);
+        }
     }
 }

@@ -2,28 +2,26 @@ package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Assignments;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
 
 /**
  * What an algorithm and its claims use the number of the phase for, shown from the relation read from the code.
  *
  * @param kind how
- * @param fields by index, the state fields that hold numbers of phases, where it uses clocks
+ * @param clocks what can be told of them
  * @param coordinators by which numbers coordinators are asked for
+ * @param obstacle the place that uses them for anything, and what it does; or empty
  */
-public record Phases(Kind kind, List<Integer> fields, Numbering coordinators) {
+public record Phases(Kind kind, Clocks clocks, Numbering coordinators, String obstacle) {
     /** How numbers of phases are used. */
     public enum Kind {
         /** Only to ask for the coordinator of the phase, or of the next one. */
         NOTHING,
-        /**
-         * As clocks: they are stored in int fields and compared with each other, with 0, and with the next phase
-         * number. A comparison with the current phase may only test whether they equal the next one.
-         */
+        /** As {@link Clocks}. */
         CLOCKS,
         /** For something else, or for an unknown purpose. */
         ANYTHING
@@ -46,11 +44,10 @@ public record Phases(Kind kind, List<Integer> fields, Numbering coordinators) {
     }
 
     /** Nothing is known about their use. */
-    public static final Phases NOT_SEEN = new Phases(Kind.ANYTHING, List.of(), Numbering.ANY);
+    public static final Phases NOT_SEEN = blocked("");
 
-    /** Copies the list. */
-    public Phases {
-        fields = List.copyOf(fields);
+    static Phases blocked(String obstacle) {
+        return new Phases(Kind.ANYTHING, new Clocks(Map.of(), Map.of(), 0, 0, 0, 1, false), Numbering.ANY, obstacle);
     }
 
     /**
@@ -59,17 +56,30 @@ public record Phases(Kind kind, List<Integer> fields, Numbering coordinators) {
      * @param claims the names of the claims, assumptions and terminations that count
      * @param checkpoint runs often while the code is read; what it throws ends the analysis
      */
-    public static Phases of(Protocol<? extends RoundProcess<?, ?>> protocol, Set<String> claims, Runnable checkpoint) {
+    public static Phases of(
+            Protocol<? extends RoundProcess<?, ?>> protocol, int n, Set<String> claims, Runnable checkpoint) {
         if (protocol.isAltered()) {
             // an altered phase number is not a clock value
-            return NOT_SEEN;
+            return blocked("the code reads the phase, and messages may be altered");
         }
-        Optional<TransitionSystem> read = Readings.of(protocol, checkpoint);
+        Readings.Read read = Readings.of(protocol, checkpoint);
+        if (read.system().isEmpty()) {
+            return blocked("the use of phases is unknown in code that verify cannot read (" + read.refusal() + ")");
+        }
         Reach output = CodeFacts.ofOutput(protocol);
         Numbering ofOutput = output.uses().contains(Known.Use.COORDINATOR) ? Numbering.CONSTANT : Numbering.UNUSED;
-        return read.map(system -> DeepStack.call(new PhaseUse(system, claims, ofOutput)::phases))
-                .filter(phases -> isApartFromOutput(protocol, output, phases))
-                .orElse(NOT_SEEN);
+        Phases phases = DeepStack.call(() -> new PhaseUse(
+                        read.system().get(),
+                        n,
+                        protocol.parameters(),
+                        claims,
+                        ofOutput,
+                        (round, field) -> Assignments.in(protocol.rounds().get(round.index()), field)
+                                .orElse(round.where()))
+                .phases());
+        return phases.kind() == Kind.ANYTHING || isApartFromOutput(protocol, output, phases)
+                ? phases
+                : blocked("output() may read the phase or a timestamp");
     }
 
     /** Whether the output is independent of phase numbers; the relation may not cover the output. */
@@ -78,7 +88,7 @@ public record Phases(Kind kind, List<Integer> fields, Numbering coordinators) {
         List<String> names = protocol.fields().names();
         return !output.uses().contains(Known.Use.ANYTHING)
                 && !output.uses().contains(Known.Use.ROUND_NUMBER)
-                && phases.fields().stream()
+                && phases.clocks().fields().keySet().stream()
                         .noneMatch(field -> output.fieldsRead().contains(names.get(field)));
     }
 }

@@ -59,6 +59,8 @@ final class Reach {
     /** Whether a coin is tossed by code that is given to be called, such as a condition on messages. */
     private boolean tossesWhenGiven;
 
+    private boolean increments;
+
     Reach(Classes classes) {
         this.classes = classes;
         this.objects = new LastingObjects(this);
@@ -81,6 +83,11 @@ final class Reach {
     /** The names of the fields of objects that are read. */
     Set<String> fieldsRead() {
         return fieldsRead;
+    }
+
+    /** Whether a sum is stored in a field. */
+    boolean increments() {
+        return increments;
     }
 
     LastingObjects objects() {
@@ -250,6 +257,9 @@ final class Reach {
         if (it.operand() instanceof Dynamic dynamic) {
             link(dynamic, because, where);
         } else if (opcode >= Opcode.GETSTATIC && opcode <= Opcode.PUTFIELD) {
+            increments |= opcode == Opcode.PUTFIELD
+                    && Set.of(Opcode.IADD, Opcode.LADD)
+                            .contains(method.code().get(at - 1).opcode());
             field(method, opcode, (Signature) it.operand(), because, where);
         } else if (opcode >= Opcode.INVOKEVIRTUAL && opcode <= Opcode.INVOKEINTERFACE) {
             invoke((Signature) it.operand(), because, where);

@@ -2,6 +2,7 @@ package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.BoundedReading;
+import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
@@ -14,22 +15,28 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class Readings {
     /** By the identity of the protocol. */
-    private static final Map<Protocol<?>, SoftReference<Optional<TransitionSystem>>> READ =
-            Collections.synchronizedMap(new WeakHashMap<>());
+    private static final Map<Protocol<?>, SoftReference<Read>> READ = Collections.synchronizedMap(new WeakHashMap<>());
 
     private Readings() {}
 
     /** Takes over the system that the caller has read of the protocol, with all its claims; empty if it was refused. */
     public static void offer(Protocol<?> protocol, Optional<TransitionSystem> read) {
-        READ.put(protocol, new SoftReference<>(read));
+        READ.put(protocol, new SoftReference<>(new Read(read, "")));
     }
 
-    /** The system as the code says it; empty if the code is refused. */
-    static Optional<TransitionSystem> of(Protocol<?> protocol, Runnable checkpoint) {
+    /** The system as the code says it, or else the first refusal in one line. */
+    record Read(Optional<TransitionSystem> system, String refusal) {}
+
+    static Read of(Protocol<?> protocol, Runnable checkpoint) {
         return Optional.ofNullable(READ.get(protocol)).map(SoftReference::get).orElseGet(() -> {
-            Optional<TransitionSystem> read =
-                    BoundedReading.of(protocol, checkpoint).read();
-            offer(protocol, read);
+            Reading reading = BoundedReading.of(protocol, checkpoint);
+            Read read = new Read(
+                    reading.read(),
+                    reading.refusals().stream()
+                            .flatMap(each -> each.toString().lines())
+                            .findFirst()
+                            .orElse(""));
+            READ.put(protocol, new SoftReference<>(read));
             return read;
         });
     }

@@ -18,6 +18,8 @@ import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
+import dev.earshot.verifier.independence.Clocks;
+import dev.earshot.verifier.independence.Phases;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,7 +52,7 @@ class ClocksTest {
         Searches.Done<ToyLastVoting<Integer>> numbered =
                 new Searches<>(Setup.of(lastVoting, inOrder.withRounds(24))).run();
 
-        assertThat(all.plan().clocks()).hasSize(1);
+        assertThat(all.plan().clocks().indices()).hasSize(1);
         assertThat(numbered.plan().clocks()).isNull();
         PhaseClocks<ToyLastVoting<Integer>> clocks =
                 new PhaseClocks<>(numbered.plan(), all.plan().clocks());
@@ -89,7 +91,7 @@ class ClocksTest {
                 .plain();
         List<int[]> initial = new ArrayList<>();
         InitialStates.each(plan, LocalStep.of(plan), state -> initial.add(state.clone()));
-        int[] clocks = {protocol.fields().names().indexOf("ts")};
+        Clocks clocks = Phases.of(protocol, 1, Set.of(), () -> {}).clocks();
         return new ClockTrial<>(plan, clocks, LocalStep.of(plan)).succeeds(initial);
     }
 
@@ -106,18 +108,11 @@ class ClocksTest {
     }
 
     @Test
-    void an_algorithm_that_waits_for_a_round_has_a_bound_instead() {
+    void an_algorithm_that_waits_for_a_round_is_explored_over_all_rounds() {
         Exploration exploration = Explorer.explore(Protocol.of(() -> new ToyFloodMin(2)), ExplorationOptions.of(3));
 
-        assertThat(exploration.strength()).isEqualTo("EXPLORED n=3 values=2 rounds=5");
-        assertThat(exploration)
-                .isInstanceOfSatisfying(
-                        Exploration.NotRefuted.class,
-                        it -> assertThat(it.limits())
-                                .containsExactly(
-                                        "no counterexample within 5 rounds, which says nothing of later ones: states keep"
-                                                + " the number of the round (code asks for the number of the round or of the phase), so"
-                                                + " there is no end of them; ask for a bound with --rounds"));
+        assertThat(exploration.strength()).isEqualTo("EXPLORED n=3 values=2");
+        assertThat(exploration).isInstanceOf(Exploration.Holds.class);
     }
 
     /** Counts what it hears, in every phase anew, and waits for a late phase. */
@@ -160,8 +155,6 @@ class ClocksTest {
                 Protocol.of(() -> new Late(), spec -> spec.property("never late", g -> g.none(p -> p.late))),
                 ExplorationOptions.of(2));
 
-        assertThat(exploration.strength()).isEqualTo("EXPLORED n=2 values=2 rounds=4");
-        assertThat(exploration.summary().notes())
-                .anySatisfy(note -> assertThat(note).startsWith("states keep the number of the round: code asks"));
+        assertThat(exploration).isInstanceOf(Exploration.Refuted.class);
     }
 }

@@ -10,6 +10,7 @@ import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
+import dev.earshot.verifier.independence.Clocks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +42,7 @@ public final class ClockTrial<P extends RoundProcess<?, ?>> {
     private long allSuccessors;
 
     /** @param plan one that keeps the number of the round */
-    public ClockTrial(SearchSpace<P> plan, int[] fields, LocalStep<P> step) {
+    public ClockTrial(SearchSpace<P> plan, Clocks fields, LocalStep<P> step) {
         this.plan = plan;
         this.clocks = new PhaseClocks<>(plan, fields);
         this.expander = new Expander<>(plan, step, null);
@@ -91,7 +92,11 @@ public final class ClockTrial<P extends RoundProcess<?, ?>> {
 
     /** Whether a state of the fixed phase looks like one of a later phase for which it stands. */
     public boolean holdsFor(int[] state) {
-        return state[StateLayout.ROUND] < plan.rounds().perPhase() || lookAlike(state, clocks.disguised(state));
+        try {
+            return !clocks.isMerged(state) || lookAlike(state, clocks.disguised(state));
+        } catch (TooManySuccessors e) {
+            return false;
+        }
     }
 
     /** Whether a state and the one that stands for it look alike; picks a successor of the state. */

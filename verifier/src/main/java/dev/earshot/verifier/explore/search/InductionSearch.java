@@ -21,12 +21,12 @@ import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.Setup;
 import dev.earshot.verifier.explore.state.BeyondLimits;
 import dev.earshot.verifier.explore.state.Refinement;
-import dev.earshot.verifier.explore.state.RoundNumbers;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
+import dev.earshot.verifier.independence.Clocks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -100,9 +100,9 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
      * @param plan one that tells all processes by their names and keeps all of the initial state, if anything
      * @param clocks the fields that hold numbers of phases, where nothing but their order matters, or null
      */
-    InductionSearch(SearchSpace<P> plan, int[] clocks) {
+    InductionSearch(SearchSpace<P> plan, Clocks clocks) {
         this.plan = plan;
-        this.clocks = clocks;
+        this.clocks = clocks == null ? null : clocks.indices();
         this.setup = plan.setup();
         this.layout = plan.layout();
         this.n = setup.n();
@@ -127,7 +127,7 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
                 locals = localStates(largestPhase());
                 checkRounds(0, roundNumbers());
             } else {
-                for (int phase : new int[] {0, RoundNumbers.canonicalPhase(n, clocks)}) {
+                for (int phase : new int[] {0, Math.max(1, n * clocks.length)}) {
                     locals = localStates(phase);
                     checkRounds(phase * setup.roundsPerPhase(), (phase + 1) * setup.roundsPerPhase());
                 }

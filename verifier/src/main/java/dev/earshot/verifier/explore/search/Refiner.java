@@ -41,7 +41,9 @@ final class Refiner {
     Phases phases() {
         if (phases == null) {
             try {
-                phases = seesPhases ? Phases.of(setup.protocol(), setup.names(), deadline::check) : Phases.NOT_SEEN;
+                phases = seesPhases
+                        ? Phases.of(setup.protocol(), setup.n(), setup.names(), deadline::check)
+                        : Phases.NOT_SEEN;
             } catch (Deadline.Passed e) {
                 // to know nothing is sound, and the next search reports the deadline
                 cutShort = Optional.of(e);
@@ -68,6 +70,18 @@ final class Refiner {
                 : nothing;
     }
 
+    /** The same for a search of all runs, which ends only if a field that counts the phases is reduced too. */
+    Kept firstOfRuns(Kept nothing) {
+        boolean counts = !code.readsRoundNumber()
+                && setup.origin().isEmpty()
+                && setup.options().rounds().isEmpty()
+                && CodeFacts.increments(setup.protocol())
+                && !phases().clocks().fields().isEmpty();
+        return counts
+                ? and(nothing, new Refinement(Refinement.What.ROUND_NUMBER, "a field counts the phases"))
+                : first(nothing);
+    }
+
     /** What is kept when this was asked for, too. */
     Kept and(Kept kept, Refinement need) {
         if (need instanceof Refinement.Coordinator asked && setup.everyChoice()) {
@@ -78,7 +92,9 @@ final class Refiner {
         }
         // the numbering is no longer known to be constant
         Kept open = kept.withoutCoordinators();
-        return phases().kind() == Phases.Kind.NOTHING ? open.withRoundsAlike() : open.and(need);
+        return phases().kind() == Phases.Kind.NOTHING
+                ? open.withRoundsAlike()
+                : open.and(phases().obstacle().isEmpty() ? need : new Refinement(need.what(), phases().obstacle()));
     }
 
     private Kept andCoordinator(Kept kept, Refinement.Coordinator asked) {

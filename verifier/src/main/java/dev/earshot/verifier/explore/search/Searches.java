@@ -24,6 +24,7 @@ import dev.earshot.verifier.explore.step.LocalStep;
 import dev.earshot.verifier.explore.symmetry.ClaimedClasses;
 import dev.earshot.verifier.explore.symmetry.InitialStates;
 import dev.earshot.verifier.explore.symmetry.PhaseClocks;
+import dev.earshot.verifier.independence.Clocks;
 import dev.earshot.verifier.independence.CodeFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
     private boolean classes;
     private int bits = Packing.LEAST_BITS;
     private Deadline deadline;
-    private int[] clocks;
+    private Clocks clocks;
     private int failedClocks;
     /** What states kept when the clocks last passed their trial; a search that starts again need not repeat it. */
     private Kept triedWith;
@@ -92,7 +93,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
     }
 
     public Done<P> run() {
-        Kept kept = refiner.first(Kept.nothing(setup.speaksOfInitialState()));
+        Kept kept = refiner.firstOfRuns(Kept.nothing(setup.speaksOfInitialState()));
         while (true) {
             SearchSpace<P> plan = numbered(kept);
             Search<P> search = null;
@@ -167,8 +168,8 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         while (true) {
             SearchSpace<P> plan = numbered(kept);
             try {
-                InductionSearch<P> search =
-                        new InductionSearch<>(plan.plain(), canHaveClocks(plan) ? clockFields() : null);
+                InductionSearch<P> search = new InductionSearch<>(
+                        plan.plain(), canHaveClocks(plan) && clockFields().isPlain() ? clockFields() : null);
                 return new Inducted(
                         search.run(), search.isBounded() ? setup.options().rounds() : OptionalInt.empty());
             } catch (PhaseClocks.NotAClock e) {
@@ -222,7 +223,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
      * @param stopped what it is if that could not be found out, for this reason
      */
     private <T> T walked(Kept first, Function<SearchSpace<P>, T> walk, Function<String, T> stopped) {
-        Kept kept = refiner.first(first);
+        Kept kept = refiner.firstOfRuns(first);
         while (true) {
             SearchSpace<P> plan = numbered(kept);
             try {
@@ -251,8 +252,8 @@ public final class Searches<P extends RoundProcess<?, ?>> {
                 && refiner.allowsClocks(plan.kept());
     }
 
-    private int[] clockFields() {
-        return refiner.phases().fields().stream().mapToInt(field -> field).toArray();
+    private Clocks clockFields() {
+        return refiner.phases().clocks();
     }
 
     private SearchSpace<P> clocked(SearchSpace<P> plan) {
@@ -260,7 +261,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         if (!canHaveClocks(plan)) {
             return plan;
         }
-        int[] fields = clockFields();
+        Clocks fields = clockFields();
         if (!plan.kept().equals(triedWith) && !passesTrial(plan.plain(), fields)) {
             failedClocks++;
             return plan;
@@ -270,7 +271,7 @@ public final class Searches<P extends RoundProcess<?, ?>> {
         return plan.withClocks(fields);
     }
 
-    private boolean passesTrial(SearchSpace<P> plain, int[] fields) {
+    private boolean passesTrial(SearchSpace<P> plain, Clocks fields) {
         List<int[]> initialStates = new ArrayList<>();
         InitialStates.each(plain, LocalStep.of(plain), state -> initialStates.add(state.clone()));
         return new ClockTrial<>(plain, fields, LocalStep.of(plain)).succeeds(initialStates);

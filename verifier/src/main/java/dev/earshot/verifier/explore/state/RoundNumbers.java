@@ -20,9 +20,4 @@ public record RoundNumbers(int perPhase, int period, int bound) {
     public boolean endsPhase(int round) {
         return (round + 1) % perPhase == 0;
     }
-
-    /** The phase that represents all phases after 0, if each process has this many clock fields. */
-    public static int canonicalPhase(int n, int[] clocks) {
-        return Math.max(1, n * clocks.length);
-    }
 }

@@ -6,6 +6,7 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.TypeArguments;
 import dev.earshot.verifier.explore.question.Deadline;
 import dev.earshot.verifier.explore.question.Setup;
+import dev.earshot.verifier.independence.Clocks;
 import dev.earshot.verifier.independence.CodeFacts;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
@@ -51,7 +52,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
         boolean permutesValues,
         int bits,
         Deadline deadline,
-        int[] clocks,
+        Clocks clocks,
         InitialClasses classes) {
     /** Among more processes there are too many names to try them all, so that processes must be seen to be alike. */
     private static final int MOST_NAMES_TRIED = 5;
@@ -144,7 +145,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
     }
 
     /** The same with these fields as clocks. */
-    public SearchSpace<P> withClocks(int[] fields) {
+    public SearchSpace<P> withClocks(Clocks fields) {
         RoundNumbers unbounded = new RoundNumbers(rounds.perPhase(), 0, -1);
         return changed(layout, unbounded, symmetric, order, permutesValues, fields, classes);
     }
@@ -170,7 +171,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
             boolean symmetric,
             SenderOrder order,
             boolean permutesValues,
-            int[] clocks,
+            Clocks clocks,
             InitialClasses classes) {
         return new SearchSpace<>(
                 setup,
@@ -197,7 +198,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
     /** The number of different numbers of rounds. */
     public int roundNumbers() {
         return clocks != null
-                ? (RoundNumbers.canonicalPhase(setup.n(), clocks) + 1) * rounds.perPhase()
+                ? (clocks.canonical(setup.n()) + clocks.period()) * rounds.perPhase()
                 : rounds.period() > 0 ? rounds.period() : rounds.bound() + 1;
     }
 

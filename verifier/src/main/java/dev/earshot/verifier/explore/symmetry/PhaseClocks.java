@@ -1,18 +1,22 @@
 package dev.earshot.verifier.explore.symmetry;
 
+import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.explore.state.LocalStates;
-import dev.earshot.verifier.explore.state.RoundNumbers;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
 import dev.earshot.verifier.explore.state.VectorTable;
+import dev.earshot.verifier.independence.Clocks;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
- * Reduces phase numbers to finitely many. Fields that hold the numbers of phases, such as the timestamps of LastVoting,
- * matter only by their order and by whether they are of this phase. If φ is the phase, values from 1 to φ are replaced
- * by their ranks, φ + 1 stays one more than the phase, and every phase from the first on is moved to one fixed phase
- * that leaves room for all ranks. Phase 0 stays as it is.
+ * Reduces phase numbers to finitely many. Early timestamps stay, recent ones keep their age, and those between are
+ * replaced by their ranks. The state moves to a fixed phase that leaves room for all ranks, one for each remainder of
+ * the period.
  *
  * <p>The relation shows that the algorithm cannot tell the difference, and {@code ClockTrial} also tests it. One per
  * thread.
@@ -24,8 +28,9 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
     private final StateLayout layout;
     private final int perPhase;
     private final LocalStates locals;
-    private final int[] fields;
-    private final int phase;
+    private final Clocks clocks;
+    private final int canonical;
+    private final List<int[]> timestamps = new ArrayList<>();
     private final int[] values;
     private final int[] key;
     private final VectorTable keys;
@@ -40,35 +45,50 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** @param fields the indices of the state fields that hold phases */
-    public PhaseClocks(SearchSpace<P> plan, int[] fields) {
+    public PhaseClocks(SearchSpace<P> plan, Clocks clocks) {
         this.n = plan.setup().n();
         this.layout = plan.layout();
         this.perPhase = plan.rounds().perPhase();
         this.locals = plan.locals();
-        this.fields = fields;
-        this.phase = RoundNumbers.canonicalPhase(n, fields);
-        this.values = new int[n * fields.length];
-        this.keys = new VectorTable(n * fields.length + 2);
-        this.key = new int[n * fields.length + 2];
+        this.clocks = clocks;
+        this.canonical = clocks.canonical(n);
+        this.values = new int[canonical - clocks.recent() - clocks.early()];
+        this.keys = new VectorTable(values.length + 3);
+        this.key = new int[values.length + 3];
     }
 
-    /** Moves a state to the fixed phase. */
+    /** Moves a state to its fixed phase. */
     public void normalise(int[] state) {
         int round = state[StateLayout.ROUND];
         int now = round / perPhase;
-        if (now == 0) {
+        if (now < clocks.firstMerged()) {
             return;
         }
+        int distinct = sortOld(state, now);
+        int phase = canonical + Math.floorMod(now - canonical, clocks.period());
+        if (now == phase && (distinct == 0 || values[distinct - 1] == clocks.early() + distinct)) {
+            return;
+        }
+        Arrays.fill(key, 0);
+        key[0] = now;
+        key[2] = distinct;
+        System.arraycopy(values, 0, key, 3, distinct);
+        for (int p = 0; p < n; p++) {
+            state[layout.locals() + p] = moved(now, phase, state[layout.locals() + p], distinct);
+        }
+        state[StateLayout.ROUND] = phase * perPhase + round % perPhase;
+    }
+
+    /** Sorts the distinct timestamps that are neither early nor recent into {@link #values}, and counts them. */
+    private int sortOld(int[] state, int now) {
         int count = 0;
         for (int p = 0; p < n; p++) {
-            Object[] local = locals.values(state[layout.locals() + p]);
-            for (int f : fields) {
-                int value = (Integer) local[f];
-                if (value > now + 1 || value < 0) {
+            for (int value : timestamps(state[layout.locals() + p])) {
+                boolean isOld = value <= now - clocks.recent();
+                if (value > now + clocks.ahead() || (isOld && count == values.length)) {
                     throw new NotAClock();
                 }
-                if (value > 0 && value <= now) {
+                if (isOld) {
                     values[count++] = value;
                 }
             }
@@ -80,57 +100,75 @@ public final class PhaseClocks<P extends RoundProcess<?, ?>> {
                 values[distinct++] = values[i];
             }
         }
-        if (now == phase && (distinct == 0 || values[distinct - 1] == distinct)) {
-            return;
+        return distinct;
+    }
+
+    /** The phases in a local state that can move. */
+    private int[] timestamps(int local) {
+        while (timestamps.size() <= local) {
+            timestamps.add(null);
         }
-        Arrays.fill(key, 0);
-        key[0] = now;
-        System.arraycopy(values, 0, key, 2, distinct);
-        for (int p = 0; p < n; p++) {
-            state[layout.locals() + p] = moved(now, state[layout.locals() + p], distinct);
+        if (timestamps.get(local) == null) {
+            IntStream.Builder found = IntStream.builder();
+            changed(local, value -> {
+                found.add((int) value);
+                return value;
+            });
+            timestamps.set(local, found.build().toArray());
         }
-        state[StateLayout.ROUND] = phase * perPhase + round % perPhase;
+        return timestamps.get(local);
+    }
+
+    private Object[] changed(int local, LongUnaryOperator change) {
+        try {
+            return clocks.moved(
+                    locals.values(local),
+                    value -> value <= clocks.early() || value >= Limits.ROUNDS / perPhase
+                            ? value
+                            : change.applyAsLong(value));
+        } catch (RuntimeException e) {
+            // the constructor of a record rejects the number
+            throw new NotAClock();
+        }
+    }
+
+    /** Whether the state stands for others. */
+    public boolean isMerged(int[] state) {
+        return state[StateLayout.ROUND] / perPhase >= clocks.firstMerged();
     }
 
     /**
      * A state of a much later phase that this one represents.
      *
-     * @param state one of the fixed phase
+     * @param state one of a fixed phase
      */
     public int[] disguised(int[] state) {
-        int later = 2 * phase + 3;
+        int now = state[StateLayout.ROUND] / perPhase;
+        int shift = (now + 3) * clocks.period();
         int[] disguised = state.clone();
         for (int p = 0; p < n; p++) {
-            Object[] changed = locals.values(state[layout.locals() + p]).clone();
-            for (int f : fields) {
-                int value = (Integer) changed[f];
-                changed[f] = value == phase + 1 ? later + 1 : value == 0 ? 0 : 2 * value + 1;
-            }
-            disguised[layout.locals() + p] = locals.id(changed);
+            disguised[layout.locals() + p] = locals.id(changed(
+                    state[layout.locals() + p],
+                    value -> value > now - clocks.recent() ? value + shift : 2 * value + 1));
         }
-        disguised[StateLayout.ROUND] = later * perPhase + state[StateLayout.ROUND] % perPhase;
+        disguised[StateLayout.ROUND] += shift * perPhase;
         return disguised;
     }
 
-    private int moved(int now, int local, int distinct) {
+    private int moved(int now, int phase, int local, int distinct) {
         key[1] = local;
         int added = keys.add(key);
         if (added < 0) {
             return moved[~added];
         }
-        Object[] changed = locals.values(local).clone();
-        for (int f : fields) {
-            int value = (Integer) changed[f];
-            if (value == now + 1) {
-                changed[f] = phase + 1;
-            } else if (value > 0) {
-                changed[f] = Arrays.binarySearch(values, 0, distinct, value) + 1;
-            }
-        }
         if (added == moved.length) {
             moved = Arrays.copyOf(moved, 2 * added);
         }
-        moved[added] = locals.id(changed);
+        moved[added] = locals.id(changed(
+                local,
+                value -> value > now - clocks.recent()
+                        ? value - now + phase
+                        : clocks.early() + 1 + Arrays.binarySearch(values, 0, distinct, (int) value)));
         return moved[added];
     }
 }

@@ -1,0 +1,39 @@
+package dev.earshot.verifier.bytecode;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.transition.CodePlace;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
+
+/**
+ * Finds the line at which a round assigns a field.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class Assignments {
+    private Assignments() {}
+
+    /** The first such line of {@code update}, for a round that the reader has read. */
+    public static Optional<CodePlace> in(Class<?> round, String field) {
+        ClassFiles files = new ClassFiles();
+        ClassFiles.Code code = files.code(files.selected(round, "update", "(Ldev/earshot/specs/Mailbox;)V"));
+        int line = 0;
+        for (AbstractInsnNode each : code.method().instructions) {
+            if (each instanceof LineNumberNode number) {
+                line = number.line;
+            } else if (each instanceof FieldInsnNode write
+                    && write.getOpcode() == Opcodes.PUTFIELD
+                    && write.name.equals(field)) {
+                return Optional.of(code.at(line));
+            }
+        }
+        return Optional.empty();
+    }
+}
