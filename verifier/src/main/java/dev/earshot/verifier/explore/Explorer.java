@@ -100,7 +100,7 @@ public final class Explorer {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "claim \"" + termination + "\" is no termination, so it has no goal"));
         CodeFacts code = fairness.lookAtHeardOfSets()
-                ? CodeFacts.of(setup.protocol(), setup.conditions(), setup.domain())
+                ? Searches.facts(setup)
                 : CodeFacts.of(setup.protocol(), setup.conditions(), setup.domain())
                         .withoutTheRest();
         return new Searches<>(setup.withoutClaims(), code, fairness.lookAtHeardOfSets()).cycle(phases, fairness);

@@ -8,6 +8,9 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.types.ValueType;
+import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.transition.TransitionSystem;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.EnumSet;
@@ -58,11 +61,7 @@ public record CodeFacts(
         Reach processes = new Reach(new Classes(protocol.type()));
         begin(processes, protocol, inputs);
         processes.finish();
-        Reach everything = new Reach(new Classes(protocol.type()));
-        begin(everything, protocol, inputs);
-        everything.call("output", OUTPUT, Reach.Because.OF_CLAIM);
-        claims.forEach(claim -> everything.objects().of(claim, "a claim", Reach.Because.OF_CLAIM));
-        everything.finish();
+        Reach everything = everything(protocol, claims, inputs);
         boolean anything = everything.uses().contains(Known.Use.ANYTHING);
         return new CodeFacts(
                 anything || everything.uses().contains(Known.Use.ROUND_NUMBER),
@@ -84,7 +83,9 @@ public record CodeFacts(
         reach.finish();
         return reach.doubt() == null
                 && EnumSet.of(Known.Use.NOTHING).containsAll(reach.uses())
-                && reach.fieldsRead().stream().noneMatch(name -> isStateField(protocol.type(), name));
+                && reach.fieldsRead().stream()
+                        .noneMatch(name -> isStateField(protocol.type(), name)
+                                || protocol.fields().names().contains(name));
     }
 
     /** Whether one of these claims may ask for a number of distinct values. */
@@ -94,6 +95,60 @@ public record CodeFacts(
         claims.forEach(claim -> reach.objects().of(claim, "a claim", Reach.Because.OF_CLAIM));
         reach.finish();
         return reach.uses().contains(Known.Use.COUNTS_VALUES);
+    }
+
+    private static <P extends RoundProcess<?, ?>> Reach everything(
+            Protocol<P> protocol, List<?> claims, List<?> inputs) {
+        Reach everything = new Reach(new Classes(protocol.type()));
+        begin(everything, protocol, inputs);
+        everything.call("output", OUTPUT, Reach.Because.OF_CLAIM);
+        claims.forEach(claim -> everything.objects().of(claim, "a claim", Reach.Because.OF_CLAIM));
+        everything.finish();
+        if (everything.mutatingClaim() != null
+                && protocol.fields().fields().stream()
+                        .anyMatch(field -> ValueType.of(field.getGenericType()).isMutable())) {
+            everything.doubt(
+                    everything.mutatingClaim() + " is called by a claim and may change a collection of the state");
+        }
+        return everything;
+    }
+
+    /**
+     * Drops the doubt if the verifier reads all the code. It follows each value, and refuses what is not a function of the
+     * state, the messages and an order of iteration.
+     *
+     * @param claims those of the specification that these facts are of
+     * @param checkpoint runs often while the code is read
+     */
+    public <P extends RoundProcess<?, ?>> CodeFacts vouchedFor(
+            Protocol<P> protocol, List<?> claims, List<?> inputs, Runnable checkpoint) {
+        if (doubt.isEmpty()) {
+            return this;
+        }
+        // the reader knows one process, and no input
+        Reach unread = new Reach(new Classes(protocol.type()));
+        requireSameConstants(unread, process(protocol).process(), protocol);
+        inputs.forEach(input -> unread.objects().owned(input, "an input"));
+        unread.finish();
+        Optional<TransitionSystem> read = Readings.of(protocol, checkpoint)
+                .system()
+                .filter(system -> system.rounds().stream()
+                        .allMatch(
+                                round -> round.isOutputRead() && round.waiting().isPresent()));
+        if (unread.doubt() != null || read.isEmpty()) {
+            return this;
+        }
+        boolean picks = read.get().rounds().stream()
+                .flatMap(round -> round.operators().stream())
+                .anyMatch(it -> it.kind() == MailboxOperator.Kind.ANY || it.kind() == MailboxOperator.Kind.ARG_MAX);
+        return new CodeFacts(
+                readsRoundNumber,
+                tellsProcessesApart,
+                namesProcesses,
+                tellsSendersApart,
+                onlyPicks,
+                claimsChange,
+                picks ? everything(protocol, claims, inputs).iteration().doubt() : Optional.empty());
     }
 
     /** Whether a process may store a sum in a field. */
@@ -119,7 +174,7 @@ public record CodeFacts(
     static <P extends RoundProcess<?, ?>> Reach ofOutput(Protocol<P> protocol) {
         Reach reach = new Reach(new Classes(protocol.type()));
         reach.use(protocol.type());
-        reach.objects().ofProcess(process(protocol).process());
+        reach.objects().ofProcess(process(protocol).process(), protocol.fields().names());
         reach.call("output", OUTPUT, Reach.Because.OF_CLAIM);
         reach.finish();
         return reach;
@@ -148,12 +203,12 @@ public record CodeFacts(
     private static <P extends RoundProcess<?, ?>> void begin(Reach reach, Protocol<P> protocol, List<?> inputs) {
         ProcessHost<P> host = process(protocol);
         reach.use(protocol.type());
-        reach.objects().ofProcess(host.process());
+        reach.objects().ofProcess(host.process(), protocol.fields().names());
         for (Class<?> c = protocol.type(); c != RoundProcess.class; c = c.getSuperclass()) {
             reach.construct(c);
         }
         requireSameConstants(reach, host.process(), protocol);
-        inputs.forEach(input -> reach.objects().of(input, "an input", Reach.Because.OF_PROCESS));
+        inputs.forEach(input -> reach.objects().owned(input, "an input"));
         reach.call("init", "(Ljava/lang/Object;)V", Reach.Because.OF_PROCESS);
         reach.call("rounds", "()Ljava/util/List;", Reach.Because.OF_PROCESS);
         for (int i = 0; i < protocol.rounds().size(); i++) {

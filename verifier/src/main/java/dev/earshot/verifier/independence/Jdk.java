@@ -5,15 +5,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * The methods and fields of the JDK that are known to be deterministic, whatever machine and process they run on. All
  * others could read a clock, an identity, a setting, or an order that each JVM chooses anew, so anything unlisted
  * counts as unknown.
  *
- * <p>Left out on purpose: hash codes and string forms of objects, which may be identities; sets and maps that hash,
- * since whether they find an object can depend on its identity; locale-dependent methods; and nondeterministic stream
- * operations.
+ * <p>Left out on purpose: hash codes and string forms of objects, which may be identities; locale-dependent
+ * methods; and parallel streams. {@link Iteration} answers for the order of sets and maps that hash.
  */
 final class Jdk {
     private static final String NUMBER =
@@ -93,7 +93,7 @@ final class Jdk {
                     + " peek peekFirst peekLast push pop element removeFirst removeLast getFirst getLast descendingIterator";
     private static final String STREAM = " of empty concat iterate filter map mapToInt mapToLong mapToObj flatMap boxed"
             + " asLongStream sorted limit skip takeWhile dropWhile sum count max min reduce anyMatch allMatch noneMatch"
-            + " findFirst forEachOrdered toArray toList iterator";
+            + " findFirst findAny forEach distinct collect peek average flatMapToInt mapToDouble forEachOrdered toArray toList iterator";
 
     private static final Map<String, Set<String>> CHANGING = table(
             "java/lang/StringBuilder <init> append insert length charAt setCharAt setLength deleteCharAt reverse toString"
@@ -107,11 +107,20 @@ final class Jdk {
             "java/util/Arrays fill copyOf copyOfRange sort equals deepEquals asList stream setAll binarySearch compare",
             "java/util/Iterator hasNext next remove forEachRemaining",
             "java/util/ListIterator hasNext next hasPrevious previous nextIndex previousIndex add set remove",
-            "java/util/Set" + COLLECTION,
+            "java/util/Set of copyOf" + COLLECTION,
+            "java/util/HashSet <init>" + COLLECTION,
+            "java/util/LinkedHashSet <init>" + COLLECTION,
+            "java/util/HashMap <init>" + MAP,
+            "java/util/LinkedHashMap <init>" + MAP,
+            "java/util/LinkedList <init>" + LIST + DEQUE,
+            "java/lang/System arraycopy",
+            "java/util/stream/Collectors toList toSet toMap toCollection toUnmodifiableList toUnmodifiableSet"
+                    + " toUnmodifiableMap groupingBy partitioningBy counting mapping filtering summingInt summingLong"
+                    + " maxBy minBy reducing collectingAndThen",
             "java/util/SortedSet" + SORTED_SET,
             "java/util/NavigableSet" + SORTED_SET,
             "java/util/TreeSet <init>" + SORTED_SET,
-            "java/util/Map entry" + MAP,
+            "java/util/Map of ofEntries copyOf entry" + MAP,
             "java/util/Map$Entry getKey getValue setValue equals comparingByKey comparingByValue",
             "java/util/SortedMap" + SORTED_MAP,
             "java/util/NavigableMap" + SORTED_MAP,
@@ -138,6 +147,10 @@ final class Jdk {
             Float.class,
             Double.class);
 
+    private static final Pattern MUTATOR = Pattern.compile(
+            "(add|remove|retain|set|put|compute|replace|poll|offer).*|clear|sort|merge|push|pop|reverse|swap|fill"
+                    + "|rotate|arraycopy|flip|and|or|xor|andNot");
+
     private Jdk() {}
 
     private static Map<String, Set<String>> table(String... lines) {
@@ -159,7 +172,7 @@ final class Jdk {
         if (owner.startsWith("[")) {
             return name.equals("clone") ? Known.Use.NOTHING : Known.Use.ANYTHING;
         }
-        boolean iterates = name.equals("iterator") || name.equals("forEach");
+        boolean iterates = name.equals("iterator") || name.equals("spliterator") || name.equals("forEach");
         if (owner.equals("java/lang/Iterable") && iterates) {
             return Known.Use.NUMBER_OF_PROCESS;
         }
@@ -175,6 +188,11 @@ final class Jdk {
             return Known.Use.OWN_ORDER;
         }
         return isIn(CHANGING, owner, name) ? Known.Use.CHANGES : Known.Use.ANYTHING;
+    }
+
+    /** Whether a listed method of this name may change a collection or an array. */
+    static boolean mutates(String name) {
+        return MUTATOR.matcher(name).matches();
     }
 
     private static boolean isIn(Map<String, Set<String>> table, String owner, String name) {

@@ -66,7 +66,7 @@ final class Known {
                 case "size", "isEmpty", "isMajority", "isComplete", "where", "count", "exists", "forAll" -> Use.NOTHING;
                 case "min", "max", "smallest", "smallestMostOften", "countOf" -> Use.OWN_ORDER;
                 case "any", "maxBy" -> Use.PICK;
-                case "has", "from", "iterator" -> Use.PROCESS;
+                case "has", "from", "iterator", "stream" -> Use.PROCESS;
                 case "senders", "union", "intersection" -> Use.NUMBER_OF_PROCESS;
                 default -> Use.ANYTHING;
             };

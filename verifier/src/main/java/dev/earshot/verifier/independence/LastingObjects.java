@@ -1,8 +1,10 @@
 package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.independence.ClassCode.Signature;
 import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Field;
@@ -11,10 +13,12 @@ import java.lang.reflect.Modifier;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -49,15 +53,20 @@ final class LastingObjects {
     /** The one whose fields are the state. */
     private RoundProcess<?, ?> process;
 
+    private List<String> state = List.of();
+
     private final Deque<Open> open = new ArrayDeque<>();
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private final Set<Object> copied = Collections.newSetFromMap(new IdentityHashMap<>());
 
     LastingObjects(Reach reach) {
         this.reach = reach;
     }
 
     /** The process whose state is explored, and all to which it leads. */
-    void ofProcess(RoundProcess<?, ?> it) {
+    void ofProcess(RoundProcess<?, ?> it, List<String> stateFields) {
+        state = stateFields;
         process = it;
         of(it, "the process", Reach.Because.OF_PROCESS);
     }
@@ -86,6 +95,20 @@ final class LastingObjects {
                     return;
                 }
                 look(next);
+            }
+        }
+    }
+
+    /** A value of which each process has its own copy, so that it may change. */
+    void owned(Object value, String where) {
+        if (value == null || value instanceof PidMap || !Parts.isComposite(value)) {
+            of(value, where, Reach.Because.OF_PROCESS);
+        } else if (copied.add(value)) {
+            if (!value.getClass().isArray() && !(value instanceof Collection || value instanceof Map)) {
+                reach.use(value.getClass());
+            }
+            for (Object part : Parts.of(value)) {
+                owned(part, where);
             }
         }
     }
@@ -130,7 +153,11 @@ final class LastingObjects {
                 }
                 try {
                     field.setAccessible(true);
-                    open.add(new Open(field.get(at.object()), where, at.because()));
+                    if (at.object() == process && state.contains(field.getName())) {
+                        owned(field.get(process), where);
+                    } else {
+                        open.add(new Open(field.get(at.object()), where, at.because()));
+                    }
                 } catch (IllegalAccessException | RuntimeException e) {
                     reach.doubt(where + " cannot be read");
                 }

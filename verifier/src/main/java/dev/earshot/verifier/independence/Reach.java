@@ -49,6 +49,7 @@ final class Reach {
     private final Set<Open> seen = new HashSet<>();
     private final Set<String> called = new HashSet<>();
     private final Set<String> fieldsRead = new HashSet<>();
+    private final Iteration iteration = new Iteration();
     private String doubt;
     /** Whether some class of the author states an equality or an order of its own. */
     private boolean ownOrder;
@@ -60,6 +61,7 @@ final class Reach {
     private boolean tossesWhenGiven;
 
     private boolean increments;
+    private String mutatingClaim;
 
     Reach(Classes classes) {
         this.classes = classes;
@@ -72,7 +74,11 @@ final class Reach {
 
     /** Why the code is not shown to be deterministic, or null if it is. */
     String doubt() {
-        return doubt;
+        return doubt == null ? iteration.doubt().orElse(null) : doubt;
+    }
+
+    Iteration iteration() {
+        return iteration;
     }
 
     /** Whether code that is called by claims, or given to be called in some order, may change something. */
@@ -88,6 +94,11 @@ final class Reach {
     /** Whether a sum is stored in a field. */
     boolean increments() {
         return increments;
+    }
+
+    /** A method that a claim calls, and that changes some collection or array; or null. */
+    String mutatingClaim() {
+        return mutatingClaim;
     }
 
     LastingObjects objects() {
@@ -158,6 +169,7 @@ final class Reach {
     }
 
     private void begin(Class<?> type, ClassCode code) {
+        iteration.met(type);
         for (Method method : code.methods()) {
             boolean isCalledBack =
                     method.name().equals("equals") || method.name().equals("compareTo");
@@ -269,6 +281,7 @@ final class Reach {
         } else if (opcode == Opcode.NEW) {
             named((String) it.operand(), where);
         } else if (opcode >= Opcode.IASTORE && opcode <= Opcode.SASTORE) {
+            mutatingClaim = because == Because.OF_CLAIM ? where : mutatingClaim;
             if (because != Because.OF_PROCESS) {
                 changes();
             }
@@ -337,6 +350,13 @@ final class Reach {
     /** A method is called, or given to be called. */
     void invoke(Signature method, Because because, String where) {
         if (Jdk.owns(method.owner())) {
+            iteration.called(method, where);
+            if (iteration.hashes()) {
+                call("hashCode", "()I", Because.GIVEN);
+            }
+            if (because == Because.OF_CLAIM && Jdk.mutates(method.name())) {
+                mutatingClaim = where;
+            }
             use(Jdk.use(method.owner(), method.name(), method.descriptor()), method, because, where);
             if (!method.name().equals("<init>")) {
                 // a class of the author may have a method instead of this one

@@ -75,7 +75,20 @@ public final class Searches<P extends RoundProcess<?, ?>> {
     }
 
     public Searches(Setup<P> setup) {
-        this(setup, CodeFacts.of(setup.protocol(), setup.conditions(), setup.domain()), true);
+        this(setup, facts(setup), true);
+    }
+
+    /** The facts of the code of a setup whose conditions are all of the specification. */
+    public static CodeFacts facts(Setup<?> setup) {
+        CodeFacts seen = CodeFacts.of(setup.protocol(), setup.conditions(), setup.domain());
+        try {
+            return setup.options().reductions() == ExplorationOptions.Reductions.NONE
+                    ? seen
+                    : seen.vouchedFor(
+                            setup.protocol(), setup.conditions(), setup.domain(), new Deadline(setup.options())::check);
+        } catch (Deadline.Passed e) {
+            return seen;
+        }
     }
 
     /**
