@@ -30,7 +30,7 @@ class ExploreTest {
                 .contains("  not refuted agreement\n")
                 .contains(
                         "  undecided: no counterexample within 4 rounds, which says nothing of later ones: states keep"
-                                + " the number of the round (code asks for the number of the round or of the phase), so"
+                                + " the number of the round (the code uses round() or phase()), so"
                                 + " there is no end of them; ask for a bound with --rounds\n")
                 .contains("RESULT holds=0 not_refuted=2 refuted=0 ");
         assertThat(unasked.exit()).isEqualTo(2);
@@ -202,7 +202,7 @@ class ExploreTest {
                 .contains("<th class=\"words\" scope=\"col\">Claim</th>"
                         .replace("class=\"words\" scope=\"col\"", "scope=\"col\" class=\"words\""))
                 .contains("✗ breaks \"agreement\"")
-                .contains(" states up to the names of processes, each at the number of rounds after which it is")
+                .contains(" states up to symmetry, each at the number of rounds after which it is")
                 .contains("in red a run that breaks a claim")
                 .contains("class=\"node broken\"");
         assertThat(folder.resolve("out/explore-MajorityVote-agreement.itf.json"))

@@ -50,7 +50,8 @@ final class Explorations {
             boolean needed,
             boolean inductive,
             List<String> always,
-            List<String> again) {
+            List<String> again,
+            boolean verbose) {
         boolean isForEver() {
             return !always.isEmpty() || !again.isEmpty();
         }
@@ -107,7 +108,7 @@ final class Explorations {
         Map<String, Long> figures = new LinkedHashMap<>();
         Outcome outcome = found.size() < protocols.size() ? Outcome.UNDECIDED : Outcome.HOLDS;
         for (ExploredProtocol one : found) {
-            text.append(one.text());
+            text.append(question.verbose() ? one.text() : one.brief());
             one.nothingClaimed().ifPresent(line -> text.append(line).append('\n'));
             text.append('\n');
             Map<String, Object> facts = one.data();

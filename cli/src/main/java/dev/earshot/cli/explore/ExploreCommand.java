@@ -39,9 +39,8 @@ import picocli.CommandLine.TypeConversionException;
 @picocli.CommandLine.Command(
         name = "explore",
         description = {
-            "Walk every run of each PROTOCOL among N processes, on its real code, and check every claim.",
-            "States are explored as one only where their difference is seen not to matter. A false claim is shown by a"
-                    + " shortest run, which replay executes again."
+            "Model-check each PROTOCOL: execute every run of N processes, and check every claim.",
+            "A shortest counterexample is saved for replay."
         })
 public final class ExploreCommand implements Command {
     /** How an answer is written. */
@@ -68,7 +67,7 @@ public final class ExploreCommand implements Command {
             description = "Names from the catalogue, or classes on --classpath.")
     List<String> names = List.of();
 
-    @Option(names = "--all", description = "Explore every protocol that list prints.")
+    @Option(names = "--all", description = "Explore the whole catalogue.")
     boolean all;
 
     @Mixin
@@ -93,9 +92,7 @@ public final class ExploreCommand implements Command {
             names = "--rounds",
             paramLabel = "COUNT",
             converter = OptionValues.Positive.class,
-            description =
-                    "The last round to be executed (default: all rounds; where states keep the number of the round, only some, and"
-                            + " then nothing is said to hold).")
+            description = "The last round to be executed (default: all rounds, if the states are finitely many).")
     Integer rounds;
 
     @Option(
@@ -122,6 +119,9 @@ public final class ExploreCommand implements Command {
                             + " not: the properties follow, and each round keeps the invariants.")
     boolean inductive;
 
+    @Option(names = "--verbose", description = "Also print the reductions, and the new states of each round.")
+    boolean verbose;
+
     @Option(
             names = "--again",
             paramLabel = "PREDICATE",
@@ -143,16 +143,13 @@ public final class ExploreCommand implements Command {
 
     @Option(
             names = "--no-reduction",
-            description =
-                    "Take every state for itself and assume nothing of the code. States keep the number of the round then, so"
-                            + " give --rounds.")
+            description = "Switch off all reductions. States then include the round number, so give --rounds.")
     boolean noReduction;
 
     @Option(
             names = "--fingerprints",
-            description =
-                    "Tell states apart by 64 bits of each, which takes less memory; the chance that one is missed is told."
-                            + " Otherwise states are compared exactly.")
+            description = "Store 64-bit fingerprints of states to save memory, and report the chance of a collision."
+                    + " Otherwise states are compared exactly.")
     boolean fingerprints;
 
     @Option(
@@ -183,8 +180,7 @@ public final class ExploreCommand implements Command {
             names = "--out",
             paramLabel = "DIR",
             description =
-                    "Write json, junit or html to a file in this folder, and to stdout what a person reads. Runs that break a claim"
-                            + " are kept there too (default for them: target/earshot).")
+                    "Write json, junit or html to a file in this folder, and a summary to stdout. Counterexamples are saved there too (default for them: target/earshot).")
     Path folder;
 
     @Mixin
@@ -200,7 +196,14 @@ public final class ExploreCommand implements Command {
         Explorations explorations = new Explorations(
                 console,
                 new Explorations.Question(
-                        options(cancelled), values != null, form == Form.HTML, needed, inductive, always, again),
+                        options(cancelled),
+                        values != null,
+                        form == Form.HTML,
+                        needed,
+                        inductive,
+                        always,
+                        again,
+                        verbose),
                 new RunFiles("explore", console, folder, classPath));
         Answer answer = Interruption.told(
                 () -> cancelled.set(true),

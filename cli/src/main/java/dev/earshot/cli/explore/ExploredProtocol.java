@@ -57,6 +57,11 @@ sealed interface ExploredProtocol permits ExploredRuns, CheckedInduction, FairRu
     /** For a person; ends in a newline. */
     String text();
 
+    /** The text without the details of the search. */
+    default String brief() {
+        return text();
+    }
+
     /** For a program. */
     Map<String, Object> data();
 

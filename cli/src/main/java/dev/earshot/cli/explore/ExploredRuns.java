@@ -10,6 +10,7 @@ import dev.earshot.specs.account.Account;
 import dev.earshot.specs.account.Status;
 import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.ValuesNeeded;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
 import dev.earshot.verifier.explore.answer.ClaimResult;
@@ -87,17 +88,26 @@ record ExploredRuns(
 
     @Override
     public String text() {
+        return text(true);
+    }
+
+    @Override
+    public String brief() {
+        return text(false);
+    }
+
+    private String text(boolean isVerbose) {
         StringBuilder text = new StringBuilder(headline()).append('\n');
         for (ClaimResult result : summary().claims()) {
             text.append("  %-12s%s%s\n".formatted(word(result), limited(result.claim()), after(result)));
         }
         Counts tally = summary().tally();
         text.append("  ").append(counts(tally)).append('\n');
-        text.append("  first reached after 0, 1, … rounds: ")
-                .append(byRound(tally))
-                .append(sum(tally))
-                .append('\n');
-        notes().forEach(note -> text.append("  note: ").append(note).append('\n'));
+        if (isVerbose) {
+            text.append("  first reached after 0, 1, … rounds: " + byRound(tally) + sum(tally) + "\n");
+        }
+        (isVerbose ? notes() : ReportNotes.forAuthors(notes()))
+                .forEach(note -> text.append("  note: ").append(note).append('\n'));
         undecided().forEach(line -> text.append("  undecided: ").append(line).append('\n'));
         needs.forEach(need -> text.append("  ").append(needed(need)).append('\n'));
         for (Kept each : kept) {
@@ -107,10 +117,10 @@ record ExploredRuns(
     }
 
     private List<String> notes() {
-        List<String> notes = new ArrayList<>(summary().notes());
+        List<String> notes = new ArrayList<>();
         valuesNeeded.note(options.values()).ifPresent(notes::add);
         Wording.uncheckedEnforcement(protocol.spec()).ifPresent(notes::add);
-        return notes;
+        return ReportNotes.joined(List.of(summary().notes(), notes));
     }
 
     private String refuted(Kept each) {
@@ -134,10 +144,10 @@ record ExploredRuns(
     private static String counts(Counts tally) {
         String orbits = tally.states().equals(BigInteger.valueOf(tally.orbits()))
                 ? ""
-                : ", " + number(tally.orbits()) + " up to the names of processes";
+                : ", " + number(tally.orbits()) + " up to symmetry";
         return String.format(Locale.ROOT, "%,d", tally.states()) + " states" + orbits + ", "
                 + number(tally.transitions()) + " outcome transitions, " + number(tally.localStates())
-                + " states of single processes";
+                + " local states";
     }
 
     private static String number(long number) {
@@ -180,7 +190,7 @@ record ExploredRuns(
             lines.addAll(notRefuted.limits());
         }
         if (summary().claims().stream().anyMatch(result -> result.outcome() == ClaimResult.Outcome.NOT_REACHED)) {
-            lines.add("what is not reached may be impossible, and then the other claims may be true of nothing;"
+            lines.add("a state that is not reached may be unreachable, which can make other claims vacuous;"
                     + " try another --n, --values or --rounds");
         }
 

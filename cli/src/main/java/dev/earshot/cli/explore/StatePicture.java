@@ -48,7 +48,7 @@ record StatePicture(Optional<StateGraph> graph, List<String> rounds) {
     }
 
     private static String caption(StateGraph states, List<Integer> broken) {
-        return Words.count(states.nodes().size(), "state") + (states.renamed() ? " up to the names of processes" : "")
+        return Words.count(states.nodes().size(), "state") + (states.renamed() ? " up to symmetry" : "")
                 + ", each at the number of rounds after which it is reached first"
                 + "; in blue a way to the one that is chosen"
                 + (broken.isEmpty() ? "" : ", in red a run that breaks a claim");

@@ -6,6 +6,7 @@ import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.answer.AssumptionNeed;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.answer.Counterexample;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Explores every run of an algorithm's real code among few processes: the front door of this package. */
 public final class Explorer {
@@ -188,8 +188,7 @@ public final class Explorer {
                 done.search().bounded() ? OptionalInt.of(done.plan().rounds().bound()) : OptionalInt.empty(),
                 done.search().tally(),
                 results,
-                Stream.concat(Notes.of(done).stream(), refutations.unshown().stream())
-                        .toList(),
+                ReportNotes.joined(List.of(Notes.of(done), refutations.unshown())),
                 Duration.ofNanos(System.nanoTime() - started));
         return verdict(done, refutations.unshown(), summary, counterexamples);
     }

@@ -54,9 +54,7 @@ final class Gaps {
         if (done.search().bounded() && done.plan().setup().options().rounds().isEmpty()) {
             String why = done.plan().kept().why().get(Refinement.What.ROUND_NUMBER);
             int rounds = done.plan().rounds().bound();
-            limits.add("no counterexample within " + rounds
-                    + " rounds, which says nothing of later ones: states keep the" + " number of the round (" + why
-                    + "), so there is no end of them; ask for a bound with --rounds");
+            limits.add("only " + rounds + " rounds were checked, because " + why + "; set the bound with --rounds");
         }
         if (done.plan().setup().altersLeaves()) {
             limits.add(

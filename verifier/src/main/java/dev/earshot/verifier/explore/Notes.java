@@ -4,10 +4,12 @@ import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Domains;
 import dev.earshot.specs.types.Scope;
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.claims.ClockTrial;
 import dev.earshot.verifier.explore.claims.Findings;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.search.Searches;
+import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.SenderOrder;
 import java.util.ArrayList;
@@ -37,39 +39,41 @@ public final class Notes {
 
     static List<String> of(Searches.Done<?> done) {
         List<String> notes = new ArrayList<>();
+        List<String> details = new ArrayList<>();
         ExplorationOptions options = done.plan().setup().options();
         done.plan()
                 .kept()
                 .why()
-                .forEach((what, why) -> notes.add(
-                        switch (what) {
-                            case ANY_ORDER ->
-                                done.plan().order() == SenderOrder.ANY
-                                        ? "senders stand in any order, so that any() and maxBy() take any of several"
-                                                + " messages, and there may be states that no run reaches: "
-                                                + why
-                                        : "senders stand in the order of their names: " + why;
-                            case ALIVE -> "states keep who is alive: " + why;
-                            case COORDINATOR ->
-                                done.plan().setup().everyChoice()
-                                        ? "every process coordinates in some run: " + why
-                                        : "the processes coordinate in turn: " + why;
-                            case ONE_COORDINATOR -> "one process coordinates all phases: " + why;
-                            case SEVERAL_COORDINATORS ->
-                                "states keep several coordinators, and processes keep their names: " + why;
-                            case ROUND_NUMBER -> "states keep the number of the round: " + why;
-                            case HEARD -> "heard-of sets are taken one by one: " + why;
-                            case SENDERS -> "senders are told apart: " + why;
-                            case NO_SYMMETRY -> "processes are not alike: " + why;
-                            case NO_VALUE_SYMMETRY -> "values are not alike: " + why;
-                        }));
+                .forEach((what, why) -> (isPremise(what) ? notes : details)
+                        .add(
+                                switch (what) {
+                                    case ANY_ORDER ->
+                                        done.plan().order() == SenderOrder.ANY
+                                                ? "senders stand in any order, so that any() and maxBy() take any of several"
+                                                        + " messages, and there may be states that no run reaches: "
+                                                        + why
+                                                : "senders stand in the order of their names: " + why;
+                                    case ALIVE -> "states keep who is alive: " + why;
+                                    case COORDINATOR ->
+                                        done.plan().setup().everyChoice()
+                                                ? "every choice of coordinator was tried"
+                                                : "the processes coordinate in turn";
+                                    case ONE_COORDINATOR -> "one process coordinates all phases: " + why;
+                                    case SEVERAL_COORDINATORS ->
+                                        "states keep several coordinators, and processes keep their names: " + why;
+                                    case ROUND_NUMBER -> "states keep the number of the round: " + why;
+                                    case HEARD -> "heard-of sets are taken one by one: " + why;
+                                    case SENDERS -> "senders are told apart: " + why;
+                                    case NO_SYMMETRY -> "processes are not alike: " + why;
+                                    case NO_VALUE_SYMMETRY -> "values are not alike: " + why;
+                                }));
         done.plan()
                 .setup()
                 .protocol()
                 .spec()
                 .given()
-                .forEach(given -> notes.add("runs begin as given: " + given.name()));
-        done.plan().setup().assumptions().forEach(it -> notes.add("rounds are as assumed: " + it.name()));
+                .forEach(given -> notes.add("initial states satisfy: " + given.name()));
+        done.plan().setup().assumptions().forEach(it -> notes.add("every round satisfies: " + it.name()));
         for (GoodPhases<?> phases : done.plan().setup().terminations()) {
             phases.start()
                     .ifPresent(start ->
@@ -82,7 +86,7 @@ public final class Notes {
             notes.add("only small inputs were tried: at most 2 elements in a list, map or array, and 6 in a set");
         }
         if (done.plan().setup().protocol().isAltered()) {
-            notes.add("a message may be altered into any other that can be made of the values tried"
+            notes.add("altered messages range over all messages with the explored values"
                     + (done.plan().setup().altersLeaves() ? "; a map or a tree keeps its shape" : "")
                     + (done.plan().setup().altersNumbers()
                             ? "; numbers become 0 to " + Domains.LARGEST_ALTERED + ", or inputs of their type"
@@ -90,7 +94,7 @@ public final class Notes {
         }
         if (done.plan().clocks() != null) {
             List<String> names = done.plan().setup().protocol().fields().names();
-            notes.add("of the phases after the first only the order is kept, also in "
+            details.add("phases are reduced to their order, also in "
                     + Arrays.stream(done.plan().clocks().indices())
                             .mapToObj(names::get)
                             .toList()
@@ -98,14 +102,14 @@ public final class Notes {
                     + " phases and a later copy of every state showed no difference");
         }
         if (done.plan().symmetric()) {
-            notes.add("states that differ in the names of processes are explored as one; " + whyAlike(done.plan()));
+            details.add("states that differ in the names of processes are explored as one; " + whyAlike(done.plan()));
         }
         if (done.plan().permutesValues()) {
-            notes.add("states that differ in a permutation of the values are explored as one; everything met was run"
+            details.add("states that differ in a permutation of the values are explored as one; everything met was run"
                     + " under every permutation");
         }
         if (done.findings().undefinedDepth() != Findings.NEVER) {
-            notes.add("runs end where code throws, so nothing is said of the rounds that would follow if it did not");
+            notes.add("runs end where the code throws, so later rounds were not checked");
         }
         if (options.fingerprints()) {
             double found = done.search().tally().nodes();
@@ -114,7 +118,11 @@ public final class Notes {
                     "states are told apart by 64-bit fingerprints; the chance that one was missed is below %.1e",
                     found * found / Math.pow(2, 65)));
         }
-        return notes;
+        return ReportNotes.joined(List.of(notes, ReportNotes.onSelfChecks(details)));
+    }
+
+    private static boolean isPremise(Refinement.What what) {
+        return what == Refinement.What.COORDINATOR;
     }
 
     private static String whyAlike(SearchSpace<?> plan) {

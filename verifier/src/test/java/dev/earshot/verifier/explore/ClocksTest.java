@@ -40,7 +40,7 @@ class ClocksTest {
         assertThat(exploration.strength()).isEqualTo("EXPLORED n=3 values=2");
         assertThat(exploration.summary().tally().states()).isEqualTo(21_156);
         assertThat(exploration.summary().notes())
-                .contains("of the phases after the first only the order is kept, also in [ts]; random runs of 14 phases"
+                .contains("phases are reduced to their order, also in [ts]; random runs of 14 phases"
                         + " and a later copy of every state showed no difference");
     }
 

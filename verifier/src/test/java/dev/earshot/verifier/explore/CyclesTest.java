@@ -64,8 +64,7 @@ class CyclesTest {
                 Arguments.of(
                         goal(Overflows::new),
                         Fairness.named(List.of("complete"), List.of()),
-                        "it is not shown that the code does the same again in the same situation, on which exploring"
-                                + " rests: " + Overflows.class.getName()
+                        "the code may be nondeterministic: " + Overflows.class.getName()
                                 + ".deeper catches java.lang.StackOverflowError,"
                                 + " and which errors the machine throws depends on how much memory and stack there is"));
     }

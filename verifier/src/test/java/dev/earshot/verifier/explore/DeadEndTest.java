@@ -69,9 +69,7 @@ class DeadEndTest {
         assertThat(summary.claims())
                 .extracting(ClaimResult::outcome)
                 .containsExactly(ClaimResult.Outcome.NOT_REFUTED, ClaimResult.Outcome.REFUTED);
-        assertThat(summary.notes())
-                .contains(
-                        "runs end where code throws, so nothing is said of the rounds that would follow if it did not");
+        assertThat(summary.notes()).contains("runs end where the code throws, so later rounds were not checked");
     }
 
     @Test

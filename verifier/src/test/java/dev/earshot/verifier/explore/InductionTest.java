@@ -90,8 +90,7 @@ class InductionTest {
                         Induction.Exhausted.class,
                         it -> assertThat(it.why())
                                 .isEqualTo(
-                                        "nothing broken was found in rounds 1 to 3, which says nothing of later ones: code"
-                                                + " asks for the number of the round or of the phase"));
+                                        "nothing broken was found in rounds 1 to 3, which says nothing of later ones: the code uses round() or phase()"));
     }
 
     @Test
@@ -178,7 +177,6 @@ class InductionTest {
                 .isInstanceOfSatisfying(
                         Induction.Exhausted.class,
                         it -> assertThat(it.why())
-                                .startsWith("nothing broken was found, but it is not shown that the code does the same"
-                                        + " again in the same situation, on which exploring rests: "));
+                                .startsWith("nothing broken was found, but the code may be nondeterministic: "));
     }
 }

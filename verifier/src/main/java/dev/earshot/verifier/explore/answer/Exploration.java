@@ -1,5 +1,6 @@
 package dev.earshot.verifier.explore.answer;
 
+import dev.earshot.verifier.diagnosis.ReportNotes;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
@@ -38,7 +39,7 @@ public sealed interface Exploration {
         /** Copies the lists. */
         public Summary {
             claims = List.copyOf(claims);
-            notes = List.copyOf(notes);
+            notes = ReportNotes.joined(List.of(notes));
         }
     }
 

@@ -289,11 +289,10 @@ final class CycleSearch<P extends RoundProcess<?, ?>> {
     private List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (plan.clocks() != null) {
-            notes.add("of the phases after the first only the order is kept: a cycle comes back to a state of a later"
-                    + " phase");
+            notes.add("phases are reduced to their order: a cycle comes back to a state of a later" + " phase");
         }
         if (plan.kept().coordinator() && plan.setup().everyChoice()) {
-            notes.add("every process coordinates in some run, in any order");
+            notes.add("every choice of coordinator was tried");
         }
         return notes;
     }

@@ -63,10 +63,7 @@ final class Refiner {
     /** What is kept at first. A process that reads the round is seen in the code; a claim is seen when it runs. */
     Kept first(Kept nothing) {
         return code.readsRoundNumber()
-                ? and(
-                        nothing,
-                        new Refinement(
-                                Refinement.What.ROUND_NUMBER, "code asks for the number of the round or of the phase"))
+                ? and(nothing, new Refinement(Refinement.What.ROUND_NUMBER, "the code uses round() or phase()"))
                 : nothing;
     }
 

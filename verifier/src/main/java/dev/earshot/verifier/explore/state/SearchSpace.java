@@ -62,8 +62,7 @@ public record SearchSpace<P extends RoundProcess<?, ?>>(
     private static final int MOST_IN_ANY_ORDER = 5;
 
     /** The start of the message for a doubt; the reason follows. */
-    public static final String DOUBTED =
-            "it is not shown that the code does the same again in the same situation, on which exploring rests: ";
+    public static final String DOUBTED = "the code may be nondeterministic: ";
 
     public static <P extends RoundProcess<?, ?>> SearchSpace<P> of(
             Setup<P> setup, Kept kept, CodeFacts code, int bound, LocalStates locals, int bits, Deadline deadline) {
