@@ -22,19 +22,17 @@ class ExploreTest {
 
     @Test
     void what_is_false_nowhere_within_a_bound_that_nobody_asked_for_does_not_hold() {
-        Ran unasked = earshot("explore", "FloodMin", "--n", "2", "--claim", "agreement");
-        Ran asked = earshot("explore", "FloodMin", "--n", "2", "--claim", "agreement", "--rounds", "4");
+        Ran unasked = earshot("explore", "FailureDetector", "--n", "2", "--claim", "definedness");
+        Ran asked = earshot("explore", "FailureDetector", "--n", "2", "--claim", "definedness", "--rounds", "4");
 
         assertThat(unasked.out())
-                .contains("EXPLORED n=2 values=2 rounds=4   FloodMin")
-                .contains("  not refuted agreement\n")
-                .contains(
-                        "  undecided: no counterexample within 4 rounds, which says nothing of later ones: states keep"
-                                + " the number of the round (the code uses round() or phase()), so"
-                                + " there is no end of them; ask for a bound with --rounds\n")
-                .contains("RESULT holds=0 not_refuted=2 refuted=0 ");
+                .contains("EXPLORED n=2 values=2 rounds=4   FailureDetector")
+                .contains("  not refuted definedness\n")
+                .containsPattern(
+                        "  undecided: only 4 rounds were checked, because FailureDetector.java:\\d+ compares a phase")
+                .contains("RESULT holds=0 not_refuted=1 refuted=0 ");
         assertThat(unasked.exit()).isEqualTo(2);
-        assertThat(asked.out()).contains("  holds       agreement\n").contains("RESULT holds=2 not_refuted=0 ");
+        assertThat(asked.out()).contains("  holds       definedness\n").contains("RESULT holds=1 not_refuted=0 ");
         assertThat(asked.exit()).isZero();
     }
 

@@ -53,6 +53,12 @@ class CatalogExplorationTest {
             DijkstraRing, 3, 49, EXPLORED n=3 values=2
             GossipCounter, 2, 30, EXPLORED n=2 values=2
             GossipRegister, 3, 94, EXPLORED n=3 values=2
+            GameOfLife, 4, 51, EXPLORED n=4 values=2
+            NonBlockingCommit, 3, 304, EXPLORED n=3 values=2
+            FloodMin, 4, 122, EXPLORED n=4 values=2
+            FloodSet, 3, 304, EXPLORED n=3 values=2
+            EarlyStopping, 3, 1431, EXPLORED n=3 values=2
+            MultiLastVoting, 2, 2664, EXPLORED n=2 values=2
             """;
 
     /** These count rounds, so the explorer chooses a bound. */
@@ -62,13 +68,7 @@ class CatalogExplorationTest {
             PbftView, 2, 1088, EXPLORED n=2 values=2 rounds=6
             PbftViewChange, 2, 4564, EXPLORED n=2 values=2 rounds=12
             ByzantineSynchroniser, 2, 126, EXPLORED n=2 values=2 rounds=4
-            FloodMin, 4, 132, EXPLORED n=4 values=2 rounds=6
-            FloodSet, 3, 348, EXPLORED n=3 values=2 rounds=5
-            EarlyStopping, 3, 1431, EXPLORED n=3 values=2 rounds=5
-            MultiLastVoting, 2, 560, EXPLORED n=2 values=2 rounds=6
             DynamicMembership, 2, 568, EXPLORED n=2 values=2 rounds=6
-            GameOfLife, 4, 58, EXPLORED n=4 values=2 rounds=6
-            NonBlockingCommit, 3, 366, EXPLORED n=3 values=2 rounds=5
             RaftElection, 3, 1849, EXPLORED n=3 values=2 rounds=6
             LeaderLease, 3, 747, EXPLORED n=3 values=1 rounds=5
             CentralLock, 3, 162, EXPLORED n=3 values=1 rounds=5

@@ -9,8 +9,6 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.verifier.formula.MailboxOperator;
-import dev.earshot.verifier.transition.TransitionSystem;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.EnumSet;
@@ -130,17 +128,10 @@ public record CodeFacts(
         requireSameConstants(unread, process(protocol).process(), protocol);
         inputs.forEach(input -> unread.objects().owned(input, "an input"));
         unread.finish();
-        Optional<TransitionSystem> read = Readings.of(protocol, checkpoint)
-                .system()
-                .filter(system -> system.rounds().stream()
-                        .allMatch(
-                                round -> round.isOutputRead() && round.waiting().isPresent()));
-        if (unread.doubt() != null || read.isEmpty()) {
+        Readings.Read read = Readings.of(protocol, checkpoint);
+        if (unread.doubt() != null || !read.isWhole()) {
             return this;
         }
-        boolean picks = read.get().rounds().stream()
-                .flatMap(round -> round.operators().stream())
-                .anyMatch(it -> it.kind() == MailboxOperator.Kind.ANY || it.kind() == MailboxOperator.Kind.ARG_MAX);
         return new CodeFacts(
                 readsRoundNumber,
                 tellsProcessesApart,
@@ -148,7 +139,7 @@ public record CodeFacts(
                 tellsSendersApart,
                 onlyPicks,
                 claimsChange,
-                picks ? everything(protocol, claims, inputs).iteration().doubt() : Optional.empty());
+                read.picks() ? everything(protocol, claims, inputs).iteration().doubt() : Optional.empty());
     }
 
     /** Whether a process may store a sum in a field. */

@@ -3,6 +3,7 @@ package dev.earshot.verifier.independence;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.BoundedReading;
 import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
@@ -25,7 +26,20 @@ public final class Readings {
     }
 
     /** The system as the code says it, or else the first refusal in one line. */
-    record Read(Optional<TransitionSystem> system, String refusal) {}
+    record Read(Optional<TransitionSystem> system, String refusal) {
+        /** Whether {@code output} and {@code enough} were read too. */
+        boolean isWhole() {
+            return system.isPresent()
+                    && system.get().rounds().stream()
+                            .allMatch(round ->
+                                    round.isOutputRead() && round.waiting().isPresent());
+        }
+
+        /** Whether a result may depend on an order of iteration. */
+        boolean picks() {
+            return system.orElseThrow().rounds().stream().anyMatch(Counterexamples::chooses);
+        }
+    }
 
     static Read of(Protocol<?> protocol, Runnable checkpoint) {
         return Optional.ofNullable(READ.get(protocol)).map(SoftReference::get).orElseGet(() -> {

@@ -130,6 +130,7 @@ class AdversaryTest {
                         Impurities.Hashes::new,
                         Impurities.ComparesReferences::new,
                         Impurities.UsesHashSet::new,
+                        Impurities.HashesEnums::new,
                         Impurities.CountsInAnother::new,
                         Impurities.CountsInConstant::new,
                         Impurities.WritesConstant::new,

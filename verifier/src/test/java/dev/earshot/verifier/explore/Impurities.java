@@ -4,6 +4,7 @@ import dev.earshot.specs.Condition;
 import dev.earshot.specs.Mailbox;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -57,7 +58,7 @@ final class Impurities {
     static final class Hashes extends Adversaries.OfNumbers {
         @Override
         void hear(Mailbox<Integer> in) {
-            got = id().hashCode() == 12 ? 1 : 0;
+            got = Thread.State.NEW.hashCode() == 12 ? 1 : 0;
         }
     }
 
@@ -79,7 +80,21 @@ final class Impurities {
         void hear(Mailbox<Integer> in) {
             Set<Integer> all = new HashSet<>();
             in.count(all::add);
-            got = all.size();
+            got = all.isEmpty() ? 0 : Set.copyOf(all).iterator().next();
+        }
+    }
+
+    static final class HashesEnums extends Adversaries.OfNumbers {
+        enum Side {
+            LEFT,
+            RIGHT
+        }
+
+        @Override
+        void hear(Mailbox<Integer> in) {
+            for (Side side : new HashSet<>(List.of(Side.LEFT, Side.RIGHT))) {
+                got = side.ordinal();
+            }
         }
     }
 

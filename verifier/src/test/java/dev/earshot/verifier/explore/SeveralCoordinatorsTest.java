@@ -518,7 +518,7 @@ class SeveralCoordinatorsTest {
                                 ExplorationOptions.of(2).withRounds(4))
                         .summary()
                         .notes())
-                .anyMatch(note -> note.startsWith("every process coordinates"))
+                .anyMatch(note -> note.startsWith("every choice of coordinator"))
                 .noneMatch(note -> note.contains("several coordinators"));
     }
 

@@ -122,7 +122,9 @@ class TimestampsTest {
         assertThat(states(all, all.plan().clocks()))
                 .as(name)
                 .isEqualTo(states(
-                        new Searches<>(Setup.of(protocol, options.withRounds(32))).run(),
+                        new Searches<>(Setup.of(
+                                        protocol, options.withoutReductions().withRounds(32)))
+                                .run(),
                         all.plan().clocks()));
     }
 

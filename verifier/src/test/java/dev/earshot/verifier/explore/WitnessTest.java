@@ -17,13 +17,14 @@ class WitnessTest {
             .resideInAnyPackage("dev.earshot.verifier.explore..", "dev.earshot.verifier.independence")
             // what shows from the relation that phases are used as clocks only
             .and()
-            .haveNameNotMatching(".*\\.independence\\.(Phases|PhaseUse|Readings)(\\$.*)?")
+            .haveNameNotMatching(".*\\.independence\\.(Clocks|Magnitudes|Phases|PhaseUse|Readings)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.explore..",
                     "dev.earshot.verifier.independence",
                     "dev.earshot.verifier.graph",
+                    "dev.earshot.verifier.diagnosis",
                     "dev.earshot.specs..",
                     "org.jspecify..",
                     "java..");
