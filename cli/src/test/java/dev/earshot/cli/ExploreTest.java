@@ -22,14 +22,13 @@ class ExploreTest {
 
     @Test
     void what_is_false_nowhere_within_a_bound_that_nobody_asked_for_does_not_hold() {
-        Ran unasked = earshot("explore", "FailureDetector", "--n", "2", "--claim", "definedness");
-        Ran asked = earshot("explore", "FailureDetector", "--n", "2", "--claim", "definedness", "--rounds", "4");
+        Ran unasked = earshot("explore", "LeaderLease", "--n", "2", "--claim", "definedness");
+        Ran asked = earshot("explore", "LeaderLease", "--n", "2", "--claim", "definedness", "--rounds", "4");
 
         assertThat(unasked.out())
-                .contains("EXPLORED n=2 values=2 rounds=4   FailureDetector")
+                .contains("EXPLORED n=2 values=1 rounds=4   LeaderLease")
                 .contains("  not refuted definedness\n")
-                .containsPattern(
-                        "  undecided: only 4 rounds were checked, because FailureDetector.java:\\d+ compares a phase")
+                .contains("  undecided: only 4 rounds were checked, because output() may read the phase")
                 .contains("RESULT holds=0 not_refuted=1 refuted=0 ");
         assertThat(unasked.exit()).isEqualTo(2);
         assertThat(asked.out()).contains("  holds       definedness\n").contains("RESULT holds=1 not_refuted=0 ");

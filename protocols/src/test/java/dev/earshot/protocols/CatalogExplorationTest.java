@@ -58,7 +58,6 @@ class CatalogExplorationTest {
             FloodMin, 4, 122, EXPLORED n=4 values=2
             FloodSet, 3, 304, EXPLORED n=3 values=2
             EarlyStopping, 3, 1431, EXPLORED n=3 values=2
-            MultiLastVoting, 2, 2664, EXPLORED n=2 values=2
             """;
 
     /** These count rounds, so the explorer chooses a bound. */
@@ -68,6 +67,7 @@ class CatalogExplorationTest {
             PbftView, 2, 1088, EXPLORED n=2 values=2 rounds=6
             PbftViewChange, 2, 4564, EXPLORED n=2 values=2 rounds=12
             ByzantineSynchroniser, 2, 126, EXPLORED n=2 values=2 rounds=4
+            MultiLastVoting, 2, 560, EXPLORED n=2 values=2 rounds=6
             DynamicMembership, 2, 568, EXPLORED n=2 values=2 rounds=6
             RaftElection, 3, 1849, EXPLORED n=3 values=2 rounds=6
             LeaderLease, 3, 747, EXPLORED n=3 values=1 rounds=5

@@ -95,7 +95,7 @@ class FairCycleTest {
                         List.of(),
                         List.of("uniform-more-than(2/3)")))
                 .isEqualTo(new FairCycle.Undecided("more than 20 states", List.of()));
-        assertThat(cycle("RaftElection", 2, List.of(), List.of()))
+        assertThat(cycle("CentralLock", 2, List.of(), List.of()))
                 .isInstanceOfSatisfying(
                         FairCycle.Undecided.class,
                         it -> assertThat(it.why())

@@ -127,6 +127,11 @@ final class Magnitudes {
         }
     }
 
+    /** Whether no bound was found on what the code adds up in the field. */
+    boolean mayGrow(Function field) {
+        return changes.getOrDefault(field, 0) > WIDENING;
+    }
+
     /** Whether a field counts the phases. */
     boolean hasCounter() {
         return !counters.isEmpty();

@@ -140,7 +140,22 @@ final class PhaseUse {
                 && Set.of(1L).containsAll(scales.values())
                 && fields.values().stream()
                         .allMatch(it -> it instanceof Layout.Plain plain && plain.type() == int.class);
+        if (!isPlain) {
+            system.rounds().forEach(this::requireFinite);
+        }
         return new Clocks(fields, scales, isPlain ? 0 : early, recent, isPlain ? 1 : ahead, period, isPlain);
+    }
+
+    /** A search of all rounds would only end with its budget. */
+    private void requireFinite(RoundRelation round) {
+        for (Layout.Update update : round.updates()) {
+            Function field = update.function();
+            place = () -> assignments.apply(round, field.name());
+            require(
+                    !magnitudes.mayGrow(field)
+                            || update.value().equals(Terms.apply(field, List.copyOf(update.arguments()))),
+                    "may raise " + field.name() + " without a bound");
+        }
     }
 
     /** The parts that know their line come first. */
@@ -178,7 +193,11 @@ final class PhaseUse {
     private void check(List<Definedness> conditions) {
         for (Definedness each : conditions) {
             place = each::where;
-            check(each.condition());
+            try {
+                check(each.condition());
+            } catch (Obstacle e) {
+                throw each.isInRange() ? new Obstacle("computes a number from phases that may overflow") : e;
+            }
         }
     }
 

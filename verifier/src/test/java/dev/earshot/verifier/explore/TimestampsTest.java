@@ -104,7 +104,7 @@ class TimestampsTest {
         STORES.forEach(
                 store -> TESTS.forEach(test -> parts.add(List.of(store.get(0), store.get(1), store.get(2), test))));
         parts.add(List.of("int t = -1", "t", "t = round()", "round() - t > 3"));
-        parts.add(List.of("int t", "t", "t = 5 * phase() + position()", "in.exists(m -> m > t)"));
+        parts.add(List.of("long t", "t", "t = 5L * phase() + position()", "in.exists(m -> m > t)"));
         List<Protocol<?>> protocols = compiled(parts);
 
         for (int i = 0; i < parts.size(); i++) {
@@ -175,6 +175,8 @@ class TimestampsTest {
     void what_prevents_the_reduction_is_named_with_its_line() throws Exception {
         List<List<String>> parts = List.of(
                 List.of("long t", "t", "t = phase()", "phase() == 1000", "16 compares a phase with a number"),
+                List.of("int t", "t", "t = 5 * phase()", "true", "17 computes a number from phases that may overflow"),
+                List.of("int t", "t", "t++", "phase() == 3", "17 may raise t without a bound"),
                 List.of("int t", "t", "t = phase()", "t % 2 == 0", "16 divides a timestamp"),
                 List.of("int t", "t", "t = flag ? phase() : t + 1", "in.isEmpty() || !flag", "17 stores"),
                 List.of(
