@@ -2,6 +2,7 @@ package dev.earshot.cli.ui.worker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.cli.Hoarder;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.ui.worker.Wire.Call;
 import dev.earshot.cli.ui.worker.Wire.Task;
@@ -41,6 +42,14 @@ class EditsTest {
                 "delete&at=3");
 
         assertThat(draft.coins()).containsExactly(new Draft.Coin(1, 0, true), new Draft.Coin(3, 1, true));
+    }
+
+    @Test
+    void a_run_with_collections_is_opened_and_edited() {
+        Draft draft = edited("protocol=" + Hoarder.class.getName() + "&n=3", "add&count=2", "hear&at=1&from=1&to=0");
+
+        assertThat(draft.inputs()).containsExactly("[0]", "[1]", "[2]");
+        assertThat(draft.rounds().get(0).hears(1)).isFalse();
     }
 
     @Test
