@@ -81,7 +81,7 @@ public final class Comparators {
     /**
      * Equal for comparators that the same code made of the same constants.
      *
-     * @throws ProtocolException if it refers to something that can change
+     * @throws dev.earshot.specs.ProtocolException if it refers to something that can change
      */
     static List<Object> key(@Nullable Comparator<?> order) {
         return order == null
