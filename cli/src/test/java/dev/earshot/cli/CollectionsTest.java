@@ -247,6 +247,13 @@ class CollectionsTest {
     @Tag("medium")
     void an_order_that_differs_between_jvms_is_named() {
         assertThat(HashOrder.warning(flood(0, spec -> {}))).isEmpty();
+        String flood = Flood.class.getName();
+        assertThat(earshot("simulate " + flood + " -P fault=2 --n 2 --limit 20ms")
+                        .err())
+                .startsWith("warning: in Flood.Step");
+        assertThat(earshot("experiment --set protocol=" + flood + "(fault=2) --set limit=20ms --set repetitions=1")
+                        .err())
+                .startsWith("warning: in Flood.Step");
         for (int fault : List.of(2, 3)) {
             assertThat(HashOrder.warning(flood(fault, spec -> {})))
                     .contains(

@@ -15,7 +15,9 @@ import dev.earshot.runtime.experiment.file.ExperimentFile;
 import dev.earshot.specs.lockstep.Protocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,12 @@ final class ExperimentInput {
                 .settings()
                 .forEach(setting -> Assumed.requireLiars(
                         setting.protocol(), experiment.axes().getOrDefault(Key.ADVERSARY, List.of())));
+        Set<Class<?>> tested = new HashSet<>();
+        for (var setting : experiment.settings()) {
+            if (tested.add(setting.protocol().type())) {
+                Protocols.warnOfHashOrder(setting.protocol(), console);
+            }
+        }
         return experiment;
     }
 
