@@ -5,6 +5,7 @@ import dev.earshot.runtime.table.Separator;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -18,14 +19,25 @@ final class ColumnChoice {
             Pattern.compile("[mnuμ]s|(duration|dauer|value|took|response|wait) .*");
     private static final Pattern SPREAD = Pattern.compile("\\b(jitter|m?dev|std|stddev|var|variance)\\b");
     private static final Pattern BOOKKEEPING = Pattern.compile("unnamed.*|i|n|x|run|sample|probe|packet|row|iteration"
-            + "|(.* )?(seq|seqno|sequence|index|idx|id|no|nr|num|number|ttl|bytes|size|port|hops?|status|code)"
+            + "|(.* )?(seq|seqno|sequence|index|idx|id|no|nr|num|number|ttl|bytes|size|port|hops?|status|code|count)"
+            + "|(.* )?(retries|attempts?|[kmg]?bps)|percentile|quantile"
             + "|(.* )?(timestamp|time stamp|ts|epoch|date|unix|loss|lost|latitude|longitude)( .*)?");
     private static final Pattern WEIGHT =
             Pattern.compile("counts?|freq|frequency|weights?|probability|occurrences|samples|anzahl|haufigkeit");
     private static final Pattern VAGUE_WEIGHT =
             Pattern.compile("n|share|percent|percentage|pct|fraction|proportion|prob");
+    private static final Pattern BIN = Pattern.compile("le|(bucket|bin|upper)s?( .*)?");
     private static final Pattern CLOCK = Pattern.compile(
             "(time|t|zeit|elapsed|offset|clock|start|sent)( (in )?[mun]?s| secs?| seconds)?|s|secs?|seconds?");
+
+    /** Dates, times of day, addresses and sequence numbers, whose digits are no quantities. */
+    private static final Pattern STAMP = Pattern.compile(
+            "[0-9]{1,4}([-./])\\w{1,3}\\1[0-9][0-9.]*|[0-9]{1,4}:[0-9][-+0-9:.,]*|1[0-9]{9}[0-9.]*|(seq|id)=[0-9]+");
+
+    /** A number within a text that is no part of a name: a time, a share, a decimal, a bound or a range. */
+    private static final Pattern QUANTITY =
+            Pattern.compile("[0-9] ?(%|[mnuµμ]?s(ec)?\\b)|(?<![\\p{L}0-9.-])[0-9]+\\.[0-9]"
+                    + "|([=<≤≥]|^>) ?\"?[0-9]|^[(\\[][0-9]+[KM]?(,|$)|^[0-9]+ ?(-|–|\\.\\.|to) ?[0-9]+:?$");
 
     private final Columns columns;
 
@@ -40,13 +52,71 @@ final class ColumnChoice {
 
     /** The column of delays among these numeric ones. */
     int among(List<Integer> numeric) {
+        if (numeric.isEmpty()) {
+            throw new IllegalArgumentException(
+                    columns.table().file().name() + " has no column of delays; " + columns.example());
+        }
         boolean named = numeric.stream().anyMatch(column -> Numbers.isText(columns.name(column)));
         return (named ? byName(numeric) : byValues(numeric))
-                .orElseThrow(() -> new IllegalArgumentException(
-                        columns.table().file().name() + " does not say which column has the delays; add the option"
-                                + " 'column NAME' with one of "
+                .filter(column -> isDelay(column) || (isOneSeries(column) && (hasUnit(column) || isUnrivalled(column))))
+                .orElseThrow(() ->
+                        new IllegalArgumentException(columns.table().file().name()
+                                + " does not say which column has the delays; add the option 'column NAME' with one of "
                                 + Names.list(
-                                        numeric.stream().map(columns::label).toList())));
+                                        numeric.stream().map(columns::label).toList()) + "; " + columns.example()));
+    }
+
+    /** Not a report in which only some rows are called delays, nor the numbered steps of a route, nor the ticks of a clock. */
+    private boolean isOneSeries(int column) {
+        int rows = columns.body().size();
+        long called = columns.cells(0).stream()
+                .filter(cell ->
+                        !cell.contains(".") && DELAY.matcher(Names.words(cell)).find())
+                .count();
+        boolean report = called > 0 && called < rows && !Percentiles.mayLabel(columns, 0);
+        boolean route = column > 1
+                && columns.names().isEmpty()
+                && columns.table().separator() == Separator.BLANKS
+                && mostlyRises(column)
+                && columns.cells(0).get(0).matches("1[.:]?")
+                && Set.copyOf(columns.cells(1)).size() == rows;
+        double[] values = columns.values(column);
+        var steps = IntStream.range(1, values.length)
+                .mapToDouble(i -> values[i] - values[i - 1])
+                .summaryStatistics();
+        double wobble = (steps.getMax() - steps.getMin()) / steps.getMin();
+        boolean ticks = rows > 3
+                && steps.getMin() > 0
+                && wobble < 0.02
+                && (wobble > 1e-9 || (namesClock(column) && columns.width() > 1));
+        return !report && !route && !ticks;
+    }
+
+    /** A column that nothing calls a delay must be no count or clock, and no text beside it may hold varying quantities. */
+    private boolean isUnrivalled(int column) {
+        boolean numbering = column == 0
+                && columns.width() > 1
+                && columns.body().size() > 2
+                && MatrixLayout.isCount(columns.cells(0));
+        return !numbering
+                && columns.names().stream()
+                        .map(Names::words)
+                        .noneMatch(
+                                name -> BIN.matcher(name).matches() && !name.equals(Names.words(columns.name(column))))
+                && !isUnixTime(column)
+                && !(isWeight(column) && columns.width() > 1)
+                && IntStream.range(0, columns.width())
+                        .filter(other -> !columns.numeric().contains(other))
+                        .noneMatch(this::holdsQuantities);
+    }
+
+    private boolean holdsQuantities(int column) {
+        List<String> found = columns.cells(column).stream()
+                .map(cell -> STAMP.matcher(cell).replaceAll("T"))
+                .filter(QUANTITY.asPredicate())
+                .toList();
+        return 2 * found.size() >= columns.body().size()
+                && (columns.body().size() == 1 || Set.copyOf(found).size() > 1);
     }
 
     /** A column that says how often each delay occurred, as in a histogram. */
@@ -58,12 +128,19 @@ final class ColumnChoice {
                         && !columns.isIndex(column));
     }
 
-    /** Such a name may mean other things, unless the delays are in order, as the bins of a histogram are. */
+    /** Shares or counts of any name, beside delays that are in order as the bins of a histogram are. */
     private boolean isShareOfBins(int column, int delays) {
-        return VAGUE_WEIGHT.matcher(Names.key(columns.name(column))).matches()
-                && columns.body().size() > 2
+        String name = Names.words(columns.name(column));
+        boolean counts = (column > delays || (name.isEmpty() && !rises(column)))
+                && isMeasurement(column)
+                && !hasFractions(column)
+                && !hasUnit(column)
+                && !namesClock(column)
+                && (!isBookkeeping(column) || name.isEmpty() || name.endsWith("count"))
+                && Arrays.stream(columns.values(column)).anyMatch(value -> value >= 10);
+        return columns.body().size() > 2
                 && rises(delays)
-                && !rises(column);
+                && (counts || (VAGUE_WEIGHT.matcher(name).matches() && !rises(column)));
     }
 
     private boolean isWeight(int column) {
@@ -74,7 +151,10 @@ final class ColumnChoice {
         if (numeric.size() == 1) {
             int column = numeric.get(0);
             boolean others = columns.names().size() > 1;
-            return isBookkeeping(column) && (others || columns.isIndex(column))
+            return isBookkeeping(column)
+                            && (others
+                                    || columns.isIndex(column)
+                                    || Names.key(columns.name(column)).endsWith("tile"))
                     ? Optional.empty()
                     : Optional.of(column);
         }
@@ -96,14 +176,14 @@ final class ColumnChoice {
                             || DURATION_ONLY
                                     .matcher(Names.words(columns.name(column)))
                                     .matches())
-                    .filter(column -> !(namesClock(column)
-                            && rises(column)
-                            && columns.body().size() > 2));
+                    .filter(column -> !(namesClock(column) && mostlyRises(column)));
         }
         return only(
-                candidates,
-                column -> candidates.size() == 1
-                        || DURATION.matcher(Names.words(columns.name(column))).find());
+                        candidates,
+                        column -> candidates.size() == 1
+                                || DURATION.matcher(Names.words(columns.name(column)))
+                                        .find())
+                .filter(column -> candidates.size() == 1 || candidates.stream().noneMatch(this::mostlyRises));
     }
 
     /** A first column with a unit rises if the delays are sorted, too. */
@@ -136,20 +216,60 @@ final class ColumnChoice {
             return numeric.size() == 2 && index ? Optional.of(second) : Optional.empty();
         }
         Separator separator = columns.table().separator();
-        boolean distribution = rises(first)
-                && columns.body().size() > 2
-                && numeric.stream().skip(1).anyMatch(column -> rises(column) && !columns.isIndex(column));
-        boolean row = columns.body().size() == 1 && numeric.size() > 2;
-        return first == 0
+        List<Integer> rivals = numeric.stream()
+                .skip(1)
+                .filter(other -> isMeasurement(other) && (mostlyRises(first) || !isCode(other)))
+                .toList();
+        boolean plain = rivals.isEmpty()
+                ? (numeric.size() == 2 || columns.body().size() > 1)
+                        && (hasFractions(first)
+                                || numeric.stream().noneMatch(other -> hasFractions(other) && !isUnixTime(other)))
+                : (hasFractions(first) || columns.isSeparatorGiven())
+                        && !mostlyRises(first)
+                        && rivals.stream().noneMatch(this::hasFractions);
+        return plain
+                        && first == 0
                         && (separator == Separator.COMMA || separator == Separator.SEMICOLON)
-                        && !(isClock(first)
-                                || isCounter(first)
-                                || distribution
-                                || row
-                                || isMatrix(numeric)
-                                || isIdentifier(numeric))
+                        && !isClock(first)
+                        && !isCounter(first)
                 ? Optional.of(first)
                 : Optional.empty();
+    }
+
+    /** Whether the column is neither a constant, a flag, an index nor the time of day. */
+    private boolean isMeasurement(int column) {
+        double[] values = columns.values(column);
+        return Arrays.stream(values).anyMatch(value -> value != values[0])
+                && Arrays.stream(values).anyMatch(value -> value != 0 && value != 1)
+                && !columns.isIndex(column)
+                && !isUnixTime(column);
+    }
+
+    /** A few whole numbers that repeat, as sizes and states do. */
+    private boolean isCode(int column) {
+        long distinct = Arrays.stream(columns.values(column)).distinct().count();
+        return !hasFractions(column)
+                && distinct <= 3
+                && 2 * distinct <= columns.body().size();
+    }
+
+    /** Huge numbers that differ by less than a hundredth. */
+    private boolean isUnixTime(int column) {
+        double[] values = columns.values(column);
+        return values.length > 1
+                && Arrays.stream(values).allMatch(value -> value > 1e9 && Math.abs(value / values[0] - 1) < 0.01);
+    }
+
+    /** As bins do, and clocks that start again. */
+    private boolean mostlyRises(int column) {
+        double[] values = columns.values(column);
+        long up = IntStream.range(1, values.length)
+                .filter(i -> values[i] > values[i - 1])
+                .count();
+        long down = IntStream.range(1, values.length)
+                .filter(i -> values[i] < values[i - 1])
+                .count();
+        return up > 1 && up >= 3 * down;
     }
 
     /** Values that rise from 0, or in whole numbers from 1; or only zeros, which is what {@code 0,4,} splits into. */
@@ -161,22 +281,8 @@ final class ColumnChoice {
                         && (values[0] == 0 || (values[0] == 1 && !hasFractions(column))));
     }
 
-    /** Whole numbers in the first column, and fractions in another: the first is more likely a number of a probe. */
-    private boolean isIdentifier(List<Integer> numeric) {
-        return !hasFractions(numeric.get(0))
-                && numeric.stream()
-                        .anyMatch(column -> hasFractions(column)
-                                && Arrays.stream(columns.values(column)).anyMatch(value -> value > 1 && value < 1e9));
-    }
-
     private boolean hasFractions(int column) {
         return columns.cells(column).stream().anyMatch(cell -> cell.contains(".") || cell.contains(","));
-    }
-
-    private boolean isMatrix(List<Integer> numeric) {
-        return numeric.size() == columns.body().size()
-                && IntStream.range(0, numeric.size())
-                        .allMatch(i -> Numbers.estimate(columns.body().get(i).cell(numeric.get(i))) == 0);
     }
 
     private boolean isDelay(int column) {

@@ -1,14 +1,15 @@
 package dev.earshot.runtime.latency;
 
 import dev.earshot.runtime.notation.Nearest;
-import dev.earshot.runtime.table.DecimalMark;
 import dev.earshot.runtime.table.Numbers;
 import dev.earshot.runtime.table.Row;
 import dev.earshot.runtime.table.Separator;
 import dev.earshot.runtime.table.Table;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,10 +17,11 @@ import java.util.stream.IntStream;
 /** The layout of a table with a row for each measurement: its title, its header, and the first rows of its body. */
 final class Columns {
     private static final Pattern ALMOST_A_NUMBER = Pattern.compile(
-            "(?i)(ca\\.?|approx\\.?|about)?[^\\p{L}\\p{N}#]*\\p{N}[\\p{N}.,]*[^\\p{L}\\p{N}]*\\p{L}{0,3}");
+            "(?i)(ca\\.?|approx\\.?|about)?[^\\p{L}\\p{N}#]*\\p{N}[\\p{N}.,．]*[^\\p{L}\\p{N}]*\\p{L}{0,3}"
+                    + "|inf(inity)?|#[A-Z/0]+[!?]");
 
     private final Table table;
-    private final DecimalMark decimalMark;
+    private final Options options;
     private final List<Integer> numeric;
     private final List<Row> body;
     private final List<String> names;
@@ -28,7 +30,7 @@ final class Columns {
 
     Columns(Table table, Options options) {
         this.table = table;
-        this.decimalMark = options.decimalMark();
+        this.options = options;
         List<Row> rows = table.firstRows();
         List<Row> withNumbers = rows.stream()
                 .filter(row -> !row.isComment() && row.cells().stream().anyMatch(Numbers::isNumber))
@@ -57,6 +59,10 @@ final class Columns {
         this.title = above.stream().map(row -> String.join(" ", row.cells())).collect(Collectors.joining(" / "));
         if (options.skip().isEmpty()) {
             requireHeaderIsNoDelay(rows, start);
+            requireTitleIsNoData(above);
+            if (start == 0) {
+                requireNoNumberedHeader();
+            }
         }
     }
 
@@ -92,7 +98,24 @@ final class Columns {
                 }
             }
         }
-        return options.skip().isEmpty() && isPandasHeader(rows, first) ? first + 1 : first;
+        return options.skip().isEmpty() && isPandasHeader(rows, first) ? first + 1 : withGaps(rows, first);
+    }
+
+    /** Rows without a value between the header and the first number belong to the body. */
+    private int withGaps(List<Row> rows, int first) {
+        int start = first;
+        while (start > 0 && isGap(rows.get(start - 1))) {
+            start--;
+        }
+        return start > 0 && isHeader(rows.get(start - 1)) ? start : first;
+    }
+
+    /** An x may be a column's name. */
+    private boolean isGap(Row row) {
+        return !row.isComment()
+                && numeric.stream()
+                        .map(row::cell)
+                        .allMatch(cell -> Numbers.isMissing(cell) && !cell.equalsIgnoreCase("x"));
     }
 
     private boolean hasHeaderAbove(List<Row> rows, int first) {
@@ -178,7 +201,9 @@ final class Columns {
             return;
         }
         for (Row row : rows.subList(0, start)) {
-            String cell = row.cell(numeric.get(0));
+            String cell = table.separator() == Separator.BLANKS && width == 1
+                    ? String.join(" ", row.cells())
+                    : row.cell(numeric.get(0));
             if (!row.isComment()
                     && Numbers.isText(cell)
                     && ALMOST_A_NUMBER.matcher(cell).matches()) {
@@ -186,14 +211,54 @@ final class Columns {
                         + "' is not a number; if it is a header, add the option 'skip " + row.line() + "'");
             }
         }
+    }
+
+    /** Without a header, nothing marks where data begin. Lines that differ only in their numbers are records, and no title. */
+    private void requireTitleIsNoData(List<Row> above) {
+        List<String> shapes = above.stream()
+                .filter(row -> !row.isComment())
+                .map(row -> String.join(" ", row.cells()).replaceAll("[0-9][0-9.,]*", "0"))
+                .filter(shape -> shape.contains("0"))
+                .toList();
+        boolean headed =
+                names.stream().anyMatch(name -> ColumnChoice.namesDelays(name) && !name.matches(".*\\b[0-9].*"));
+        if (!headed
+                && (Set.copyOf(shapes).size() < shapes.size() || (names.isEmpty() && shapes.size() > body.size()))) {
+            throw new IllegalArgumentException(table.where(body.get(0)) + " begins a table, but " + shapes.size()
+                    + " lines above it have numbers too; add the option 'skip "
+                    + above.get(above.size() - 1).line() + "' to leave them out; " + example());
+        }
+    }
+
+    /** A first row 0, 1, … whose 0 stands apart from the numbers below it. */
+    private void requireNoNumberedHeader() {
         Row first = body.get(0);
-        if (start == 0
-                && first.cells().equals(List.of("0"))
+        var below = Arrays.stream(values(0)).skip(1).summaryStatistics();
+        boolean evenly = below.getMax() == below.getMin() * below.getCount();
+        if (first.cell(0).equals("0")
+                && Table.counts(first.cells())
                 && body.size() > 2
-                && body.stream().skip(1).allMatch(row -> row.cell(0).matches("[0-9]+[.,][0-9]+"))) {
+                && ((below.getMin() > 1 && !evenly)
+                        || body.stream().skip(1).allMatch(row -> row.cell(0).matches("[0-9]+[.,][0-9]+")))) {
             throw new IllegalArgumentException(table.where(first) + ": 0 can be a delay or the header that pandas"
                     + " writes; add the option 'skip " + first.line() + "' to leave it out, or 'skip 0'");
         }
+    }
+
+    /** The first row, cell by cell, for a message. */
+    String example() {
+        Row row = body.get(0);
+        return "line " + row.line() + " has "
+                + Names.list(IntStream.range(0, row.width())
+                        .mapToObj(column -> label(column) + ": " + row.cell(column))
+                        .toList())
+                + (table.separator() != Separator.BLANKS && row.cells().stream().anyMatch(cell -> cell.contains("  "))
+                        ? "; the option 'separator blanks' splits it at spaces"
+                        : "");
+    }
+
+    boolean isSeparatorGiven() {
+        return options.isSeparatorGiven();
     }
 
     Table table() {
@@ -242,7 +307,7 @@ final class Columns {
 
     /** How the numbers of a column are written. */
     Numbers numbers(int column) {
-        return Numbers.of(decimalMark, table.separator(), cells(column));
+        return Numbers.of(options.decimalMark(), table.separator(), cells(column));
     }
 
     /** The numbers in the first rows of a column. */

@@ -23,7 +23,7 @@ import java.util.UUID;
 import java.util.function.IntFunction;
 
 /**
- * The file that {@code measured(FILE, …)} or {@code matrix(FILE, …)} names, as its options say to read it.
+ * The file that {@code measured(FILE, …)}, {@code trace(FILE, …)} or {@code matrix(FILE, …)} names, as its options say to read it.
  *
  * <p>Every method throws {@link IllegalArgumentException} if the file cannot be read so, or can mean two things. The
  * message says where, and names the option that settles it.
@@ -53,7 +53,8 @@ public final class DelayFile {
     /** Whether the text of a delay names a file. */
     public static boolean isNamedBy(String text) {
         NamedValues call = NamedValues.of(text);
-        return !call.values().isEmpty() && List.of("measured", "matrix").contains(call.name());
+        return !call.values().isEmpty()
+                && List.of("measured", "trace", "matrix").contains(call.name());
     }
 
     /** Checks the options and the limits, and reads no delay yet. */

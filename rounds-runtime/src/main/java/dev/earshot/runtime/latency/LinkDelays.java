@@ -8,10 +8,12 @@ import dev.earshot.runtime.table.Numbers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Puts the processes of a group at the places of a matrix. */
 record LinkDelays(Matrix matrix, Options options) {
@@ -28,18 +30,37 @@ record LinkDelays(Matrix matrix, Options options) {
                             + " processes; the option 'places' takes one for each process, and may repeat a place");
         }
         Scale scale = new Scale(options, matrix.numbers(), matrix.unit(), matrix.heading(), Direction.ONE_WAY);
-        long[][] nanos = new long[n][n];
+        Map<List<Integer>, long[]> samples = new LinkedHashMap<>();
+        double sigma = options.sigma();
+        Delay[][] delays = new Delay[n][n];
         for (int p = 0; p < n; p++) {
             for (int q = 0; q < n; q++) {
-                if (p != q) {
-                    nanos[p][q] = nanos(chosen.get(p), chosen.get(q), scale);
-                }
+                delays[p][q] = p == q
+                        ? Delay.none()
+                        : delay(
+                                samples.computeIfAbsent(
+                                        List.of(chosen.get(p), chosen.get(q)),
+                                        link -> nanos(link.get(0), link.get(1), scale)),
+                                sigma);
             }
         }
-        return new DelayFile.Reading(links(nanos, options.sigma()), summary(chosen.subList(0, n), scale));
+        return new DelayFile.Reading(Links.matrix(delays), summary(chosen.subList(0, n), scale) + remarks(samples));
     }
 
-    private long nanos(int from, int to, Scale scale) {
+    private String remarks(Map<List<Integer>, long[]> samples) {
+        int most =
+                samples.values().stream().mapToInt(nanos -> nanos.length).max().orElse(0);
+        List<String> zero = samples.entrySet().stream()
+                .filter(link -> LongStream.of(link.getValue()).allMatch(nanos -> nanos == 0))
+                .map(Map.Entry::getKey)
+                .filter(link -> !link.get(0).equals(link.get(1)))
+                .map(link -> name(link.get(0)) + " to " + name(link.get(1)))
+                .toList();
+        return (most > 1 ? "; each link draws from its samples, up to " + most : "")
+                + (zero.isEmpty() ? "" : "; the delay is zero, perhaps unmeasured, from " + Names.list(zero));
+    }
+
+    private long[] nanos(int from, int to, Scale scale) {
         Matrix.Cell cell = matrix.cells().between(from, to);
         if (Numbers.isMissing(cell.text()) && matrix.isMirrored()) {
             cell = matrix.cells().between(to, from);
@@ -49,18 +70,23 @@ record LinkDelays(Matrix matrix, Options options) {
                     + " has no delay from " + name(from) + " to " + name(to)
                     + "; fill it in, or choose other places with the option 'places'");
         }
-        return scale.nanos(cell.text(), options.file(), cell.line());
+        LongStream.Builder nanos = LongStream.builder();
+        for (Matrix.Cell each = cell; each != null; each = each.previous()) {
+            nanos.add(scale.nanos(each.text(), options.file(), each.line()));
+        }
+        return nanos.build().toArray();
     }
 
-    private static Links links(long[][] nanos, double sigma) {
-        Delay[][] delays = new Delay[nanos.length][nanos.length];
-        for (int p = 0; p < nanos.length; p++) {
-            for (int q = 0; q < nanos.length; q++) {
-                Duration median = Duration.ofNanos(nanos[p][q]);
-                delays[p][q] = sigma == 0 ? Delay.of(median) : Delay.logNormal(median, sigma);
-            }
-        }
-        return Links.matrix(delays);
+    private static Delay delay(long[] samples, double sigma) {
+        Delay first = around(samples[0], sigma);
+        return samples.length == 1
+                ? first
+                : random ->
+                        around(samples[random.nextInt(samples.length)], sigma).nanos(random);
+    }
+
+    private static Delay around(long nanos, double sigma) {
+        return sigma == 0 ? random -> nanos : Delay.logNormal(Duration.ofNanos(nanos), sigma);
     }
 
     private String summary(List<Integer> used, Scale scale) {

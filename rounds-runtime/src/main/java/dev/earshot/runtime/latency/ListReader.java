@@ -7,38 +7,22 @@ import dev.earshot.runtime.table.Separator;
 import dev.earshot.runtime.table.Table;
 import dev.earshot.runtime.text.TextFile;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Reads a table with a delay in each row; rows are equally likely unless they have weights or are percentiles. */
 final class ListReader {
-    private static final Set<String> STATISTICS = Set.of(
-            "total",
-            "sum",
-            "mean",
-            "average",
-            "avg",
-            "median",
-            "min",
-            "max",
-            "std",
-            "stddev",
-            "count",
-            "minimum",
-            "maximum",
-            "grand total",
-            "summe",
-            "gesamt",
-            "mittelwert",
-            "durchschnitt",
-            "moyenne");
+    static final Pattern STATISTIC =
+            Pattern.compile("(?i)(grand |\\w+_)?(total|sum|mean|average|avg|median|min|max|std|stddev"
+                    + "|count|m[ií]nim(um|o)|m[aá]xim(um|o)|summe|gesamt|mittelwert|durchschnitt|moyenne):?");
 
     private final Columns columns;
     private final Table table;
     private final int column;
     private final Scale scale;
+    private final Options options;
     private final boolean isColumnGiven;
     private long missing;
 
@@ -46,6 +30,7 @@ final class ListReader {
         this.columns = columns;
         this.table = columns.table();
         this.column = column;
+        this.options = options;
         this.scale = scale(columns, column, options);
         this.isColumnGiven = options.column().isPresent();
     }
@@ -79,6 +64,11 @@ final class ListReader {
                         .filter(other -> !weights.equals(Optional.of(other)))
                         .toList()));
         if (weights.isEmpty() && options.column().isEmpty()) {
+            if (IntStream.range(0, Math.max(2, column)).anyMatch(other -> Percentiles.mayLabel(columns, other))) {
+                throw new IllegalArgumentException(options.file()
+                        + " may be a table of percentiles; give their column the header 'percentile', or add the option 'column "
+                        + columns.label(column) + "' to take all rows as equally likely");
+            }
             choice.weights(column).ifPresent(found -> {
                 throw new IllegalArgumentException(options.file() + " may be a histogram; add the option 'weights "
                         + columns.label(found) + "', or 'column " + columns.label(column)
@@ -91,13 +81,21 @@ final class ListReader {
 
     private DelayFile.Reading uniform() {
         Samples samples = new Samples(table.file().name(), table.file().lines());
-        forEachDelay(row -> samples.add(nanos(row)));
-        return new DelayFile.Reading(samples.links(), summary(samples.count(), ""));
+        Footer footer = new Footer(columns, column);
+        forEachDelay(row -> {
+            long nanos = nanos(row);
+            samples.add(nanos);
+            footer.add(row, nanos);
+        });
+        if (!isColumnGiven) {
+            footer.requireNone();
+        }
+        return new DelayFile.Reading(samples.links(options), summary(samples.count(), ""));
     }
 
     private DelayFile.Reading weighted(int weights) {
         Numbers numbers = columns.numbers(weights);
-        Weighted weighted = new Weighted(table.file().name());
+        Weighted weighted = new Weighted(options);
         forEachDelay(row -> {
             long nanos = nanos(row);
             try {
@@ -164,12 +162,20 @@ final class ListReader {
             String cell = row.cell(i);
             if (cell.length() >= 3
                     && Character.isLetter(cell.charAt(0))
-                    && (STATISTICS.contains(cell.toLowerCase(Locale.ROOT).replace(":", ""))
-                            || (i == 0 && hasWordForNumber(row)))) {
+                    && (isStatistic(cell, i) || (i == 0 && hasWordForNumber(row)))) {
                 throw new IllegalArgumentException(
                         table.where(row) + ": '" + cell + "' is a statistic and no measurement; remove the row");
             }
         }
+    }
+
+    /** A name that all rows have, such as rtt_avg, is that of a series. */
+    private boolean isStatistic(String cell, int at) {
+        List<Row> body = columns.body();
+        return !(body.size() > 1
+                        && cell.equals(body.get(0).cell(at))
+                        && cell.equals(body.get(1).cell(at)))
+                && STATISTIC.matcher(cell).matches();
     }
 
     /** Whether the row has a delay, and a word where the others have their number. */

@@ -3,6 +3,7 @@ package dev.earshot.runtime.latency;
 import dev.earshot.runtime.table.Numbers;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The cells of a file for each ordered pair of places, as they are written.
@@ -21,8 +22,12 @@ record Matrix(
         String heading,
         Optional<String> unit,
         boolean isMirrored) {
-    /** A cell and its line. */
-    record Cell(String text, long line) {}
+    /** A cell, its line, and the previous sample of the same link. */
+    record Cell(String text, long line, @Nullable Cell previous) {
+        Cell(String text, long line) {
+            this(text, line, null);
+        }
+    }
 
     /** Finds cells by the indices of places. */
     interface Cells {

@@ -282,7 +282,8 @@ final class MatrixLayout {
     private boolean isLabelColumn(int index, int spare) {
         List<String> cells = column(index);
         return 2 * cells.stream().filter(Numbers::isText).count() > cells.size()
-                || (spare > 0 && cells.stream().allMatch(String::isEmpty))
+                || ((spare > 0 || column(index + 1).stream().allMatch(Numbers::isText))
+                        && cells.stream().allMatch(String::isEmpty))
                 || (spare > 1 && column(index + 1).stream().allMatch(Numbers::isText));
     }
 

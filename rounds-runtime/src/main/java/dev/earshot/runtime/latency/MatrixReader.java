@@ -63,6 +63,11 @@ final class MatrixReader {
                     + " has a 0 in every row, but not on its diagonal; put rows"
                     + " and columns in the same order, or add the option 'size " + width + "' to take it as it is");
         }
+        if (options.size().isEmpty() && mayListLinks()) {
+            throw new IllegalArgumentException(options.file()
+                    + " may have a row for each link; if so, name its columns from, to and delay in a header, or else add the option 'size "
+                    + width + "'");
+        }
         return new Matrix(
                 places,
                 places.stream().anyMatch(place -> !place.matches("p?[0-9]+")),
@@ -139,6 +144,24 @@ final class MatrixReader {
                                         .filter(cell -> Numbers.estimate(cell) == 0)
                                         .count()
                                 == 1);
+    }
+
+    /** Whether the first two columns can number the ends of links, and the diagonal is neither constant nor least. */
+    private boolean mayListLinks() {
+        int size = rows.size();
+        List<String> ends = rows.stream()
+                .flatMap(row -> Stream.of(row.cell(0), row.cell(1)))
+                .distinct()
+                .toList();
+        return size > 2
+                && ends.size() <= size + 1
+                && ends.stream().allMatch(end -> end.matches("[0-9]+"))
+                && (labels.isEmpty() || MatrixLayout.isCount(labels))
+                && !rows.get(2).cell(2).equals(rows.get(0).cell(0))
+                && (Numbers.estimate(rows.get(1).cell(1))
+                                > Numbers.estimate(rows.get(1).cell(0))
+                        || Numbers.estimate(rows.get(2).cell(2))
+                                > Numbers.estimate(rows.get(2).cell(0)));
     }
 
     private IllegalArgumentException shape() {

@@ -30,6 +30,11 @@ final class Options {
         ROUND_TRIP
     }
 
+    private enum Start {
+        FIRST,
+        RANDOM
+    }
+
     private enum Name {
         BARE_UNIT("ms", true, true),
         DIRECTION("round trip, one way", true, true),
@@ -42,7 +47,8 @@ final class Options {
         SIZE("size 3", false, true),
         SEPARATOR("separator comma", true, true),
         DECIMAL("decimal comma", true, true),
-        SKIP("skip 2", true, true);
+        SKIP("skip 2", true, true),
+        START("start random", false, false);
 
         private final String example;
         private final boolean ofList;
@@ -60,11 +66,13 @@ final class Options {
     }
 
     private final boolean matrix;
+    private final boolean trace;
     private final String file;
     private final Map<Name, String> values = new EnumMap<>(Name.class);
 
-    private Options(boolean matrix, String file) {
-        this.matrix = matrix;
+    private Options(String form, String file) {
+        this.matrix = form.equals("matrix");
+        this.trace = form.equals("trace");
         this.file = file;
     }
 
@@ -74,8 +82,7 @@ final class Options {
                 text.substring(text.indexOf('(') + 1, text.lastIndexOf(')')).strip());
         boolean isQuoted = quoted.matches();
         Options options = new Options(
-                call.name().equals("matrix"),
-                isQuoted ? quoted.group(2) : call.values().get(0));
+                call.name(), isQuoted ? quoted.group(2) : call.values().get(0));
         List<String> rest = new ArrayList<>();
         if (!isQuoted) {
             rest.addAll(call.values().subList(1, call.values().size()));
@@ -128,7 +135,7 @@ final class Options {
 
     private List<Name> names() {
         return Arrays.stream(Name.values())
-                .filter(name -> matrix ? name.ofMatrix : name.ofList)
+                .filter(name -> matrix ? name.ofMatrix : name.ofList || (trace && name == Name.START))
                 .toList();
     }
 
@@ -149,6 +156,18 @@ final class Options {
 
     boolean isMatrix() {
         return matrix;
+    }
+
+    boolean isTrace() {
+        return trace;
+    }
+
+    boolean startsAtRandom() {
+        return oneOf(get(Name.START).orElse("first"), List.of(Start.values())) == Start.RANDOM;
+    }
+
+    boolean isSeparatorGiven() {
+        return values.containsKey(Name.SEPARATOR);
     }
 
     String file() {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Reads a matrix that has a row for each pair of places: from, to and the delay. */
+/** Reads a matrix that has one or more rows for each pair of places: from, to and the delay. */
 final class PairList {
     private static final Pattern FROM = Pattern.compile("(from|src|source|sender|origin|von)( .*)?");
     private static final Pattern TO = Pattern.compile("(to|dst|dest|destination|receiver|target|nach)( .*)?");
@@ -22,6 +22,8 @@ final class PairList {
     private final List<String> places = new ArrayList<>();
     private final Map<String, Integer> indices = new HashMap<>();
     private final Map<Pair, Matrix.Cell> cells = new HashMap<>();
+
+    private boolean areSamples;
 
     private PairList() {}
 
@@ -73,9 +75,15 @@ final class PairList {
                         .among(columns.numeric().stream()
                                 .filter(column -> column != from && column != to)
                                 .toList()));
+        areSamples = new ColumnChoice(columns).weights(delays).isEmpty()
+                && IntStream.range(0, columns.width())
+                        .filter(column -> column != from && column != to)
+                        .noneMatch(column -> Percentiles.namesRanks(columns.name(column))
+                                || Percentiles.mayLabel(columns, column)
+                                || columns.cells(column).stream().anyMatch(ListReader.STATISTIC.asMatchPredicate()));
         long first = columns.body().get(0).line();
         columns.table().forEachWhile(row -> {
-            if (row.line() >= first && !row.isComment()) {
+            if (row.line() >= first && !row.isComment() && !row.cells().equals(columns.names())) {
                 add(row, new Pair(place(row.cell(from)), place(row.cell(to))), delays, columns);
             }
             return true;
@@ -108,10 +116,15 @@ final class PairList {
             throw new IllegalArgumentException(columns.table().where(row) + " has " + row.width()
                     + " cells under a header of " + columns.names().size() + "; put a cell with a comma in quotes");
         }
-        Matrix.Cell before = cells.put(pair, new Matrix.Cell(row.cell(delays), row.line()));
-        if (before != null) {
-            throw new IllegalArgumentException(columns.table().where(row) + " has the same pair of places as line "
-                    + before.line() + "; keep one row for each pair");
+        Matrix.Cell before = cells.get(pair);
+        if (before == null || Numbers.isMissing(before.text())) {
+            cells.put(pair, new Matrix.Cell(row.cell(delays), row.line()));
+        } else if (!areSamples) {
+            throw new IllegalArgumentException(
+                    columns.table().where(row) + " has the same pair of places as line " + before.line()
+                            + ", and the rows are statistics or have weights; keep one row for each pair, or one for each sample");
+        } else if (!Numbers.isMissing(row.cell(delays))) {
+            cells.put(pair, new Matrix.Cell(row.cell(delays), row.line(), before));
         }
     }
 

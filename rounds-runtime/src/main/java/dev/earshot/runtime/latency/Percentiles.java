@@ -116,9 +116,25 @@ final class Percentiles {
                 .or(() -> ofColumns(columns, options));
     }
 
+    /** Whether the rows of a table that is not read as percentiles have labels such as p10 and p25. */
+    static boolean mayLabel(Columns columns, int column) {
+        List<Double> ranks = columns.cells(column).stream()
+                .flatMap(cell -> label(cell).stream())
+                .distinct()
+                .toList();
+        return ranks.size() > 1
+                && !Names.words(columns.name(column)).contains("loss")
+                && ranks.stream().anyMatch(rank -> rank >= 10)
+                && ranks.stream().allMatch(rank -> rank % 5 == 0 || rank < 3 || rank > 95);
+    }
+
+    static boolean namesRanks(String name) {
+        return NAME.matcher(Names.words(name)).matches() && labelInName(name).isEmpty();
+    }
+
     private static boolean holdsRanks(Columns columns, int column) {
         String name = Names.words(columns.name(column));
-        if (NAME.matcher(name).matches() && labelInName(columns.name(column)).isEmpty()) {
+        if (namesRanks(columns.name(column))) {
             return true;
         }
         double[] labels = columns.cells(column).stream()
@@ -232,7 +248,7 @@ final class Percentiles {
         List<Point> sorted =
                 points.stream().sorted(Comparator.comparingDouble(Point::rank)).toList();
         double whole = percent ? 100 : 1;
-        Weighted weighted = new Weighted(options.file());
+        Weighted weighted = new Weighted(options);
         double rank = 0;
         long before = 0;
         for (Point point : sorted) {

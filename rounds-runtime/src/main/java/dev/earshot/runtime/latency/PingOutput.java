@@ -1,6 +1,7 @@
 package dev.earshot.runtime.latency;
 
 import dev.earshot.runtime.latency.Options.Direction;
+import dev.earshot.runtime.notation.Spelling;
 import dev.earshot.runtime.table.DecimalMark;
 import dev.earshot.runtime.table.Numbers;
 import dev.earshot.runtime.text.TextFile;
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -19,11 +21,52 @@ import java.util.stream.Stream;
 final class PingOutput {
     private static final int MAX_LINE = 400;
     private static final int MAX_HOSTS = 1000;
+
+    /** The minimum, the maximum and the mean. */
+    private static final int SUMMARY_TIMES = 3;
+
     private static final String TIME = "([0-9]+(?:[.,][0-9]+)?)";
 
     /** The word for "time" depends on the language; the host is the last word before the fields. */
     private static final Pattern REPLY = Pattern.compile("(?<!\\S)(?:(\\S+) \\()?([^\\s(]+?)\\)?[ \u00A0]?[:,] "
             + "(?:[^\\s=]+=[0-9]+ ){0,6}[^\\s=<]+([=<])" + TIME + " ?ms\\b");
+
+    /** In every language and code page, the time is the last field of a reply, or the last before its TTL. */
+    private static final Pattern LAST_FIELD =
+            Pattern.compile("([=<])\\h?" + TIME + "\\.?\\h?([^\\s0-9=<.,;]{1,12}+)[.,]?(?=$| +(?i:ttl) ?=| \\()");
+
+    private static final Pattern ADDRESS = Pattern.compile(
+            "(?:[0-9]{1,3}\\.){3}[0-9]{1,3}|(?<![\\w:])(?=[0-9a-f:]*::|(?:\\w+:){7})[0-9a-f:]+[0-9a-f](?:%\\w+)?");
+    private static final Pattern OF_PACKET = Pattern.compile("(?i)(ttl|hlim|seq) ?= ?[0-9]|::|(:[0-9a-f]+){7}");
+
+    /** A reply, whose time has this unit and may be only an upper bound. */
+    private record Reply(String name, String address, boolean below, String time, String unit) {
+        static Optional<Reply> in(String line) {
+            Matcher reply = REPLY.matcher(line);
+            Matcher address = ADDRESS.matcher(line);
+            if (reply.find()) {
+                // some languages put words between the address and the colon
+                String host =
+                        ADDRESS.matcher(reply.group(2)).matches() || !address.find() ? reply.group(2) : address.group();
+                return Optional.of(new Reply(
+                        Objects.requireNonNullElse(reply.group(1), reply.group(2)),
+                        host,
+                        reply.group(3).equals("<"),
+                        reply.group(4),
+                        "ms"));
+            }
+            Matcher field = LAST_FIELD.matcher(line);
+            if (!OF_PACKET.matcher(line).find() || !address.find() || !field.find()) {
+                return Optional.empty();
+            }
+            // Windows cuts ms to m, and a unit in a foreign code page is illegible
+            String unit = Unit.translated(field.group(3));
+            return Spelling.unit(unit.equals("m") ? "ms" : unit)
+                    .or(() -> Optional.of("ms").filter(any -> !unit.matches("[A-Za-z%)]+")))
+                    .map(symbol -> new Reply(
+                            address.group(), address.group(), field.group(1).equals("<"), field.group(2), symbol));
+        }
+    }
 
     private static final Pattern PROBE = Pattern.compile(
             "(?:\\[[^\\]]*\\] )?(\\S+)(?: \\(\\S+\\))? +: \\[[0-9]+\\], (?:[0-9]+ bytes, " + TIME + " ms|timed out).*");
@@ -32,9 +75,11 @@ final class PingOutput {
     private static final Pattern BESIDE_SERIES = Pattern.compile(
             "ICMP .*|.* : duplicate for .*|[0-9.]+ (targets|alive|unreachable|unknown addresses|timeouts .*|(other )?ICMP .*|(ms|sec) \\(.*)");
     private static final Pattern PERCENTILE = Pattern.compile("([pP][5-9][0-9][0-9.]*|[0-9.]+%) .*");
-    private static final Pattern ANY_TIME = Pattern.compile("\\p{L}[=<][0-9][0-9.,]* ?ms");
-    private static final Pattern TOTALS = Pattern.compile("([0-9]{1,9}) packets transmitted, ([0-9]{1,9}) ");
-    private static final Pattern WINDOWS_TOTALS = Pattern.compile("Lost = ([0-9]{1,9}) ");
+    private static final Pattern ANY_TIME = Pattern.compile("\\p{L}[=<][0-9][0-9.,]* ?ms|[=<].*[=<].* TTL=[0-9]");
+    private static final Pattern TOTALS =
+            Pattern.compile("(?<![0-9.])([0-9]{1,9}) [^0-9,=]+, [^0-9,=]*([0-9]{1,9}) [^=]*%");
+    private static final Pattern WINDOWS_TOTALS = Pattern.compile(
+            "(?:= ?[0-9]+[^0-9A-Za-z=][^0-9=]+){2}= ?([0-9]{1,9}),?(?: ?\\(|$)|= ([0-9]{1,9}) \\([0-9]+ ?%");
     private static final Pattern UNANSWERED = Pattern.compile("(?i)request time(d )?out|unreachable");
     private static final Pattern ONLY_TOTALS =
             Pattern.compile("xmt/rcv/%loss|packets transmitted|^(PING|Pinging) .*bytes");
@@ -71,7 +116,7 @@ final class PingOutput {
                                         || BESIDE_SERIES.matcher(line).matches())
                         || lines.stream()
                                 .filter(line -> line.length() <= MAX_LINE)
-                                .anyMatch(line -> REPLY.matcher(line).find()
+                                .anyMatch(line -> Reply.in(line).isPresent()
                                         || PROBE.matcher(line).matches()
                                         || (line.contains(" is alive")
                                                 && ALIVE.matcher(line).matches())
@@ -138,16 +183,14 @@ final class PingOutput {
     }
 
     private boolean addReply(String text) {
-        Matcher reply = REPLY.matcher(text);
-        if (!reply.find()) {
-            return false;
-        }
-        if (isChosen(reply.group(1) == null ? reply.group(2) : reply.group(1), reply.group(2))) {
-            boolean below = reply.group(3).equals("<");
-            belowResolution += below ? 1 : 0;
-            addTime(below ? Double.toString(Numbers.estimate(reply.group(4)) / 2) : reply.group(4));
-        }
-        return true;
+        Optional<Reply> found = Reply.in(text);
+        found.filter(reply -> isChosen(reply.name, reply.address)).ifPresent(reply -> {
+            belowResolution += reply.below ? 1 : 0;
+            String time =
+                    reply.below ? Double.toString(Numbers.estimate(reply.time) / 2) : reply.time.replace(',', '.');
+            samples.add(scale.nanos(time + reply.unit, options.file(), line));
+        });
+        return found.isPresent();
     }
 
     private void countLosses(String text) {
@@ -155,11 +198,11 @@ final class PingOutput {
         Matcher windows = WINDOWS_TOTALS.matcher(text);
         if (totals.find()) {
             lost += Math.max(0, Long.parseLong(totals.group(1)) - Long.parseLong(totals.group(2)));
-        } else if (windows.find()) {
-            lost += Long.parseLong(windows.group(1));
+        } else if (!OF_PACKET.matcher(text).find() && windows.find()) {
+            lost += Long.parseLong(Objects.requireNonNullElse(windows.group(1), windows.group(2)));
         } else if (UNANSWERED.matcher(text).find() && !text.matches("[0-9]+ unreachable")) {
             unanswered++;
-        } else if (ANY_TIME.matcher(text).find()) {
+        } else if (ANY_TIME.matcher(text).results().count() % SUMMARY_TIMES != 0) {
             throw new IllegalArgumentException(options.file() + ":" + line + " has a time, but not as ping prints it;"
                     + " remove the line, or put the times in a table");
         }
@@ -203,7 +246,7 @@ final class PingOutput {
         // the totals of ping do not say whose they are
         long missing = hosts.size() > chosen.size() && probed.isEmpty() ? 0 : Math.max(lost, unanswered);
         return new DelayFile.Reading(
-                samples.links(),
+                samples.links(options),
                 Names.count(samples.count(), "ping") + " of " + Names.list(List.copyOf(chosen)) + ", " + scale.summary()
                         + (belowResolution == 0
                                 ? ""

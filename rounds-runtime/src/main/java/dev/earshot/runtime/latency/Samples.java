@@ -1,5 +1,6 @@
 package dev.earshot.runtime.latency;
 
+import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Links;
 import java.util.Arrays;
 
@@ -27,13 +28,20 @@ final class Samples {
         return count;
     }
 
-    /** Draws as {@link dev.earshot.runtime.faults.Delay#measured} does. */
-    Links links() {
+    /** Draws as {@link dev.earshot.runtime.faults.Delay#measured} does, or replays a trace on each link. */
+    Links links(Options options) {
         if (count == 0) {
             throw new IllegalArgumentException(file + " has no delays");
         }
         long[] all = count < nanos.length / 2 ? Arrays.copyOf(nanos, count) : nanos;
         int size = count;
+        if (options.isTrace()) {
+            boolean anywhere = options.startsAtRandom();
+            return Links.all(Delay.perLink(link -> {
+                long[] next = {anywhere ? link.random().nextInt(size) : 0};
+                return random -> all[(int) (next[0]++ % size)];
+            }));
+        }
         return Links.all(random -> all[random.nextInt(size)]);
     }
 }

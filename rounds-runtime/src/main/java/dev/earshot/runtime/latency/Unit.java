@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the number 1 in a file stands for, such as {@code ms} or {@code 0.5ms}.
@@ -20,13 +21,28 @@ record Unit(BigDecimal factor, String symbol) {
 
     /** A unit in brackets or after "in", or one that is no other word and does not follow a number. */
     private static final List<Pattern> IN_TITLE = List.of(
+            Pattern.compile("(?i)(?:[(\\[_]|\\bin )(min)ut(?:es|en|os|i)\\b"),
             Pattern.compile("(?<=^|[\\s_]|(?i:rtt|delay|latency|time))[(\\[](" + SHORT + ")[)\\]]"),
-            Pattern.compile("\\b(?i:in|units?)[:=]? ?(?<=[ :=])(" + SHORT + ")(?![\\p{L}-])"),
+            Pattern.compile("\\b(?i:[ie]n|em|units?)[:=]? ?(?<=[ :=])(" + SHORT + ")(?![\\p{L}-])"),
             Pattern.compile("(?<![\\p{L}0-9]|[0-9] )(" + PLAIN + ")(?![\\p{L}])"));
 
     /** As in {@code rtt_us}, {@code RTT/s} or {@code latencyMs}. */
     private static final Pattern SUFFIX =
             Pattern.compile("(?:^|[_ /.,(\\[-])((?i:" + SHORT + "))[)\\]]?$|\\p{Ll}(Ms|Us|Ns|Millis|Micros|Nanos)$");
+
+    /** The second in other languages, with a group for each of milli, micro and nano. */
+    private static final Pattern FOREIGN = Pattern.compile(
+            "(?iu)(?<![a-zа-я])(?!\\p{L}*(?:seconds|sekunden|secs?)(?![\\p{L}.])|(?:second[eo]?|segundo) )"
+                    + "(?:(mill?is?|m|милли|м|毫|ミリ|밀리)|(mi[ck]ros?|[uµμ]|микро|мк|微|マイクロ)|(nanos?|n|нано|н|纳|ナノ))?"
+                    + "(?:se[ckg](?:[ou]n[dt]\\p{L}{0,3})?|saniye|с(?:ек\\p{L}{0,5})?|秒|초)(?!\\p{L})\\.?");
+
+    /** The text with such units as symbols. */
+    static String translated(String text) {
+        return FOREIGN.matcher(text.replace('（', '(').replace('）', ')'))
+                .replaceAll(unit -> unit.group(1) != null
+                        ? "ms"
+                        : unit.group(2) != null ? "µs" : unit.group(3) != null ? "ns" : "s");
+    }
 
     static Optional<Unit> of(String text) {
         Matcher form = FORM.matcher(Spelling.canonical(text));
@@ -40,7 +56,7 @@ record Unit(BigDecimal factor, String symbol) {
     /** The symbol of the unit that a title or the name of a place states. */
     static Optional<String> inTitle(String text) {
         return IN_TITLE.stream()
-                .map(pattern -> pattern.matcher(text))
+                .flatMap(pattern -> Stream.of(text, translated(text)).map(pattern::matcher))
                 .filter(Matcher::find)
                 .findFirst()
                 .flatMap(found -> symbol(found.group(1)));
@@ -48,7 +64,7 @@ record Unit(BigDecimal factor, String symbol) {
 
     /** The symbol of the unit that the name of a column of delays states. */
     static Optional<String> inColumnName(String name) {
-        Matcher suffix = SUFFIX.matcher(name);
+        Matcher suffix = SUFFIX.matcher(translated(name));
         return inTitle(name)
                 .or(() -> suffix.find()
                         ? symbol(suffix.group(1) == null ? suffix.group(2) : suffix.group(1))

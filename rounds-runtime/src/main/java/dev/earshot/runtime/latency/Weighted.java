@@ -14,8 +14,12 @@ final class Weighted {
     private double total;
     private int count;
 
-    Weighted(String file) {
-        this.file = file;
+    Weighted(Options options) {
+        this.file = options.file();
+        if (options.isTrace()) {
+            throw new IllegalArgumentException(
+                    file + " is a distribution, which has no order to replay; read it with measured(…)");
+        }
     }
 
     void add(long delay, double weight) {
