@@ -148,7 +148,7 @@ class FiguresTest {
         faults.add(table.fault(row, column, measured));
     }
 
-    private static String setting(JsonNode cell, String key) {
+    static String setting(JsonNode cell, String key) {
         return cell.get("setting").get(key).asText();
     }
 

@@ -1,0 +1,10 @@
+# With equal inputs, a process decides in the first round if it hears two of the three others.
+experiment: lossy-round
+question: How often do all of four processes hear a quorum in one round?
+protocol: OneThirdRule
+n: 4
+inputs: equal
+delay: 5ms
+loss: [0.1, 0.2]
+limit: 7ms
+repetitions: 5000
