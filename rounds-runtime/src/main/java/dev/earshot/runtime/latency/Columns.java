@@ -250,7 +250,8 @@ final class Columns {
         Row row = body.get(0);
         return "line " + row.line() + " has "
                 + Names.list(IntStream.range(0, row.width())
-                        .mapToObj(column -> label(column) + ": " + row.cell(column))
+                        .mapToObj(column ->
+                                "[" + (column + 1) + "] " + row.cell(column).replaceAll(" +", " "))
                         .toList())
                 + (table.separator() != Separator.BLANKS && row.cells().stream().anyMatch(cell -> cell.contains("  "))
                         ? "; the option 'separator blanks' splits it at spaces"

@@ -24,7 +24,7 @@ class GuessesTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " :: ", quoteCharacter = '`', textBlock = """
             HOST: h  Loss%  Avg¶ 1.|-- gw  0.0%  0.7¶ 2.|-- far  0.0%  31.2 :: 'separator blanks'
-            1 gw¶2 core¶3 far                                 :: line 1 has 1: 1, 2: gw
+            1 gw¶2 core¶3 far                                 :: line 1 has [1] 1, [2] gw
             d_bucket{le="5"} 70¶d_bucket{le="9"} 95           :: 'column NAME'
             d{quantile="0.5"} 7¶d{quantile="0.9"} 9           :: 'column NAME'
             d_sum 700¶d_count 95                              :: is a statistic
