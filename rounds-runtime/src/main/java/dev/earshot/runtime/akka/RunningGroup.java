@@ -74,7 +74,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
 
     private MemberMachine<P> member(Pid p) {
         Faults.Sender sender = faults.from(p, n);
-        Site.of(sender.site()).startedAt(System.nanoTime());
+        Site.of(sender.site()).startsAtFirstEvent();
         return MemberMachine.builder(
                         ProcessContext.of(protocol, sender.site(), settings.policy),
                         settings.through.apply(mailboxes.from(p.index())))

@@ -14,7 +14,7 @@ public interface Context {
     /** The receiver of the link; the process itself if the model is not of a link. */
     Pid receiver();
 
-    /** The nanoseconds since the run began. A process reads its own clock, which may drift, and a link an exact one. */
+    /** The nanoseconds since the run began, or since its start for a member in a JVM of its own. A process reads its own clock, which may drift, and a link an exact one. */
     long now();
 
     /** The model's own generator, which is seeded by the run. */

@@ -28,6 +28,7 @@ public final class Site implements Context {
     private static final class Time {
         long origin;
         long now;
+        boolean waits;
     }
 
     private final Map<Object, Object> ofRun;
@@ -84,8 +85,17 @@ public final class Site implements Context {
         time.now = origin;
     }
 
+    /** Lets the run begin with the first event of the process. */
+    public void startsAtFirstEvent() {
+        time.waits = true;
+    }
+
     /** Sets the driver's time, for all sites of the process. */
     public void at(long now) {
+        if (time.waits) {
+            time.waits = false;
+            time.origin = now;
+        }
         time.now = now;
     }
 

@@ -11,6 +11,7 @@ import dev.earshot.runtime.faults.Delay;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.MessageLoss;
 import dev.earshot.runtime.model.Context;
+import dev.earshot.runtime.model.Site;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
@@ -219,5 +220,15 @@ class UserModelsTest {
         assertThat(Policies.timeout(text)).hasToString(text);
         assertThat(LongStream.range(0, 50).map(i -> timeouts.nanos(0, 1))).containsOnly(2L, 4L);
         assertThat(LongStream.range(0, 50).map(i -> timeouts.nanos(0, 5000))).containsOnly(5L, 10L);
+    }
+
+    @Test
+    void a_real_clock_counts_from_the_first_event() {
+        Site site = Site.alone(0, Pid.of(0), 2);
+        site.startsAtFirstEvent();
+        site.at(700);
+        site.at(705);
+
+        assertThat(site.towards(1).now()).isEqualTo(5);
     }
 }
