@@ -83,7 +83,8 @@ class SimulateCommandTest {
 
     @Test
     void a_class_with_static_state_gives_the_same_runs_on_any_threads() {
-        String command = "LastVoting --n 3 --runs 9 --json --delay class:" + Counting.class.getName() + " --threads ";
+        String command =
+                "LastVoting --n 3 --runs 9 --format json --delay class:" + Counting.class.getName() + " --threads ";
         Ran alone = simulate((command + 1).split(" "));
 
         assertThat(alone.out()).contains("\"runs\" : 9");
