@@ -110,9 +110,10 @@ final class Columns {
         return start > 0 && isHeader(rows.get(start - 1)) ? start : first;
     }
 
-    /** An x may be a column's name. */
+    /** An x may be a column's name, and between blanks a short row is a line of text. */
     private boolean isGap(Row row) {
-        return !row.isComment()
+        return (table.separator() != Separator.BLANKS || row.width() > numeric.get(0))
+                && !row.isComment()
                 && numeric.stream()
                         .map(row::cell)
                         .allMatch(cell -> Numbers.isMissing(cell) && !cell.equalsIgnoreCase("x"));
