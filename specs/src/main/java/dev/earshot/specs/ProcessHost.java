@@ -1,11 +1,9 @@
 package dev.earshot.specs;
 
 import dev.earshot.specs.api.Internal;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -32,14 +30,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
             throw new ProtocolException(
                     process.getClass().getName() + ".rounds() gives no round; a phase has at least one");
         }
-        Set<Class<?>> kinds = new HashSet<>();
-        for (Round<?> round : declared) {
-            if (!kinds.add(round.getClass())) {
-                throw new ProtocolException(process.getClass().getName() + ".rounds() gives "
-                        + round.getClass().getSimpleName()
-                        + " twice; rounds are told apart by their classes: make a second class");
-            }
-        }
+
         this.rounds = declared.toArray(Round[]::new);
     }
 

@@ -9,6 +9,7 @@ import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.account.Account;
 import dev.earshot.specs.account.Status;
 import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.explore.ValuesNeeded;
@@ -323,8 +324,7 @@ record ExploredRuns(
         notes().forEach(note -> page.paragraph("Note: " + note + "."));
         undecided().forEach(line -> page.paragraph("Undecided: " + line + "."));
         needs.forEach(need -> page.paragraph(needed(need) + "."));
-        List<String> rounds =
-                protocol.rounds().stream().map(Class::getSimpleName).toList();
+        List<String> rounds = RoundNames.of(protocol.rounds());
         for (Kept each : kept) {
             page.run(each.counterexample().claim(), each.counterexample().trace(), rounds);
             page.text(each.run().replay());

@@ -6,6 +6,7 @@ import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.specs.account.Account;
 import dev.earshot.specs.account.Status;
+import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.explore.answer.FairCycle;
@@ -200,8 +201,7 @@ record FairRuns(
     public void show(Page page) {
         page.heading(headline());
         uncheckedLine().ifPresent(page::paragraph);
-        List<String> rounds =
-                protocol.rounds().stream().map(Class::getSimpleName).toList();
+        List<String> rounds = RoundNames.of(protocol.rounds());
         for (Cycle cycle : cycles) {
             page.paragraph(cycle.termination() + ": " + cycle.more() + ".");
             if (cycle.found() instanceof FairCycle.Found found) {

@@ -1,6 +1,7 @@
 package dev.earshot.cli.explore;
 
 import dev.earshot.cli.console.Words;
+import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Exploration;
@@ -22,9 +23,7 @@ record StatePicture(Optional<StateGraph> graph, List<String> rounds) {
     static final int MOST = 300;
 
     static StatePicture of(Protocol<?> protocol, ExplorationOptions options) {
-        return new StatePicture(
-                Explorer.graph(protocol, options, MOST),
-                protocol.rounds().stream().map(Class::getSimpleName).toList());
+        return new StatePicture(Explorer.graph(protocol, options, MOST), RoundNames.of(protocol.rounds()));
     }
 
     /** Adds it to a page, with the run that breaks the first claim that is broken. */

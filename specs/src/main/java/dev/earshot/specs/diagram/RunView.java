@@ -2,6 +2,7 @@ package dev.earshot.specs.diagram;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -72,8 +73,7 @@ public record RunView(
 
     /** The same for a trace that may not know its algorithm. */
     static RunView of(Protocol<?> protocol, Trace trace) {
-        List<String> rounds =
-                protocol.rounds().stream().map(Class::getSimpleName).toList();
+        List<String> rounds = RoundNames.of(protocol.rounds());
         return of(Optional.of(protocol), trace, rounds, false);
     }
 

@@ -3,6 +3,7 @@ package dev.earshot.specs.diagram;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Trace;
@@ -15,9 +16,8 @@ final class StatesOnly {
     private StatesOnly() {}
 
     static RunView view(Trace trace, List<String> names) {
-        List<String> rounds = trace.protocol()
-                .map(it -> it.rounds().stream().map(Class::getSimpleName).toList())
-                .orElse(names);
+        List<String> rounds =
+                trace.protocol().map(it -> RoundNames.of(it.rounds())).orElse(names);
         int first = trace.schedule().start().map(Moment::round).orElse(0);
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i <= trace.schedule().rounds().size(); i++) {

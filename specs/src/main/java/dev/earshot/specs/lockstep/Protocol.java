@@ -17,6 +17,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.loading.Specifications;
 import dev.earshot.specs.loading.StaleClasses;
 import dev.earshot.specs.loading.UnusedSpecifications;
@@ -53,6 +54,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
     private final Class<P> type;
     private final StateFields<P> fields;
     private final List<Class<?>> rounds;
+    private final List<String> roundNames;
     private final Map<String, Integer> parameters;
     private final Inputs inputs;
     private final ValueOrder order;
@@ -79,6 +81,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         this.type = (Class<P>) sample.getClass();
         this.fields = StateFields.of(type);
         this.rounds = roundsOf(sample);
+        this.roundNames = RoundNames.of(rounds);
         this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);
         this.order = new ValueOrder(type);
@@ -373,11 +376,11 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
 
     /** The name of the round with this number, counted from 0 through all phases. */
     public String roundName(int round) {
-        return rounds.get(round % rounds.size()).getSimpleName();
+        return roundNames.get(round % rounds.size());
     }
 
     /**
-     * The place of a round in the phase.
+     * The first place of a round in the phase.
      *
      * @throws ProtocolException if it is not a round of this algorithm
      */

@@ -49,7 +49,7 @@ record Open(TransitionSystem system, Obligation obligation) {
 
     /** Qualified, since a generic algorithm's rounds must be. */
     String literal(RoundRelation round) {
-        return system.name() + "." + round.name() + ".class";
+        return system.name() + "." + round.name().split("#")[0] + ".class";
     }
 
     /** Whether it is about what a round does. */

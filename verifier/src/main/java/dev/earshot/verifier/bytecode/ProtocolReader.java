@@ -285,7 +285,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         View view = new View(Tense.NOW, Vocabulary.phase(), index, false);
         Var q = Var.fresh("q", Sort.PID);
         Var p = Var.fresh("p", Sort.PID);
-        String name = round.getClass().getSimpleName();
+        String name = protocol.roundName(index);
         Optional<List<Definedness>> putOut = output.defined(view);
 
         machine.target = new Target(Target.Kind.SEND, Optional.of(q), p, null);
@@ -300,9 +300,9 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         if (message == null && machine.refusals.all().isEmpty()) {
             throw new Unreadable("what round " + name + " sends is not data in every case");
         }
-        Target.requireSame(sends, "to whom round " + round.getClass().getSimpleName() + " sends");
+        Target.requireSame(sends, "to whom round " + name + " sends");
         if (message != null) {
-            Target.requireSame(message, "what round " + round.getClass().getSimpleName() + " sends");
+            Target.requireSame(message, "what round " + name + " sends");
         }
         List<Definedness> defined = new ArrayList<>(machine.target.defined);
         List<Branch> branches = new ArrayList<>(machine.target.branches());

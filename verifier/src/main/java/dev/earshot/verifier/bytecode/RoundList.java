@@ -6,11 +6,15 @@ import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -43,6 +47,7 @@ final class RoundList {
 
     private final Machine machine;
     private final Class<?> process;
+    private final Set<Method> entered = new HashSet<>();
 
     private RoundList(Machine machine, Class<?> process) {
         this.machine = machine;
@@ -72,6 +77,12 @@ final class RoundList {
                                 "rounds"));
                 return false;
             }
+            Optional<Method> factory =
+                    instructions[i] instanceof MethodInsnNode call ? factory(call, code) : Optional.empty();
+            if (factory.filter(entered::add).isPresent()
+                    && !check(machine.files.code(factory.get()), lines.site(i, caller))) {
+                return false;
+            }
             if (instructions[i] instanceof MethodInsnNode call && call.name.equals("<init>")) {
                 Class<?> made = ClassFiles.load(call.owner, code.owner());
                 boolean round = Round.class.isAssignableFrom(made) && made != Round.class;
@@ -97,7 +108,7 @@ final class RoundList {
             return "a lambda";
         }
         if (instruction instanceof MethodInsnNode call) {
-            return call(call, code);
+            return factory(call, code).isPresent() ? null : call(call, code);
         }
         if (instruction instanceof TypeInsnNode type && opcode == Opcodes.NEW) {
             return made(ClassFiles.load(type.desc, code.owner()));
@@ -106,6 +117,24 @@ final class RoundList {
             return field(field, code);
         }
         return isPlain(instruction) ? null : "code that is not seen to be the same everywhere";
+    }
+
+    /** A method of the author's process that makes a round. It is held to the same rules. */
+    private Optional<Method> factory(MethodInsnNode call, ClassFiles.Code code) {
+        Type result = Type.getReturnType(call.desc);
+        Class<?> owner = ClassFiles.load(call.owner, code.owner());
+        if (result.getSort() != Type.OBJECT
+                || !owner.isAssignableFrom(process)
+                || !Round.class.isAssignableFrom(ClassFiles.load(result.getInternalName(), code.owner()))) {
+            return Optional.empty();
+        }
+        Method named = machine.files.method(owner, call.name, call.desc);
+        return Optional.of(
+                switch (call.getOpcode()) {
+                    case Opcodes.INVOKESTATIC -> named;
+                    case Opcodes.INVOKESPECIAL -> machine.files.special(code.owner(), owner, call.name, call.desc);
+                    default -> machine.files.selected(process, named);
+                });
     }
 
     private static String call(MethodInsnNode call, ClassFiles.Code code) {
@@ -128,10 +157,12 @@ final class RoundList {
         Class<?> owner = ClassFiles.load(instruction.owner, code.owner());
         boolean own = owner.isAssignableFrom(process) || Round.class.isAssignableFrom(owner);
         boolean set = code.method().name.equals("<init>") && owner == code.owner();
+        Field field = machine.files.field(owner, instruction.name, instruction.desc);
+        machine.roundsReadFields |= instruction.getOpcode() == Opcodes.GETFIELD && !field.isSynthetic();
         return switch (instruction.getOpcode()) {
             case Opcodes.GETFIELD -> own ? null : "field " + instruction.name + " of another object";
             case Opcodes.PUTFIELD -> set ? null : "a write to field " + instruction.name;
-            default -> "the static field " + instruction.name;
+            default -> field.isEnumConstant() ? null : "the static field " + instruction.name;
         };
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.validation;
 
+import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
@@ -56,7 +57,7 @@ final class Compared {
     }
 
     private static List<String> names(Protocol<?> protocol) {
-        return protocol.rounds().stream().map(Class::getSimpleName).toList();
+        return RoundNames.of(protocol.rounds());
     }
 
     /** Compares a value; the supplier gives records as {@link Image}s, and throws {@link JavaValues.Rejected} if there is no such object. */

@@ -2,6 +2,7 @@ package dev.earshot.verifier.variation;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.heardof.ValueFaults;
+import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
@@ -113,8 +114,8 @@ public final class Lateness {
 
     private static LateRounds none(Protocol<?> protocol, String why) {
         return new LateRounds(
-                protocol.rounds().stream()
-                        .map(round -> new OfRound(round.getSimpleName(), Optional.of(why), List.of(), 0))
+                RoundNames.of(protocol.rounds()).stream()
+                        .map(round -> new OfRound(round, Optional.of(why), List.of(), 0))
                         .toList(),
                 0,
                 List.of());

@@ -134,7 +134,7 @@ final class Fields {
         }
         Val value = machine.constants.read(field, object);
         boolean ofRound = object instanceof Round<?> && !(value instanceof Val.Process);
-        if (ofRound && !machine.model.parameters().isEmpty()) {
+        if (ofRound && machine.roundsReadFields && !machine.model.parameters().isEmpty()) {
             throw new Unreadable(
                     "field " + field.getName() + " of round "
                             + object.getClass().getSimpleName()

@@ -25,6 +25,9 @@ import java.util.function.Supplier;
 
 /** Runs methods on values made of terms. */
 public final class Machine {
+    /** Whether the arguments of rounds may depend on parameters. */
+    public boolean roundsReadFields;
+
     private static final int DEEPEST = 60;
 
     public final ClassFiles files = new ClassFiles();
