@@ -46,9 +46,25 @@ public final class Mailbox<M> implements Iterable<M> {
         return (M) bySender[sender];
     }
 
+    /** The process that last updated its state from this mailbox, if any. */
+    RoundProcess<?, ?> receiver;
+
+    /**
+     * The common coin of this round: the same side at every process and in every call, whatever was received. It is free in
+     * a proof, and seeded in a run, so it is no secret. Only to be called in {@code update}.
+     */
+    public boolean commonCoin() {
+        if (receiver == null || !receiver.updating) {
+            throw new ProtocolException(
+                    "commonCoin() outside update(); ask it in update() and keep the outcome in a field");
+        }
+        return receiver.coins.toss(Pid.of(0), ProcessHost.Coins.common(receiver.round));
+    }
+
     /** A mailbox with the process's own copy of each message. */
     Mailbox<M> copied(ProcessHost.Boundary boundary, Object process) {
         Mailbox<M> own = new Mailbox<>(whole);
+        own.receiver = receiver;
         Arrays.setAll(own.bySender, q -> boundary.copy(bySender[q], process));
         own.size = size;
         return own;
@@ -101,6 +117,7 @@ public final class Mailbox<M> implements Iterable<M> {
     /** A mailbox with only the messages that satisfy the condition. */
     public Mailbox<M> where(Condition<M> condition) {
         Mailbox<M> part = new Mailbox<>(whole);
+        part.receiver = receiver;
         for (int q = 0; q < bySender.length; q++) {
             M message = at(q);
             if (message != null && condition.holds(message)) {

@@ -156,6 +156,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         }
         Heartbeat.beat();
         it.updating = true;
+        in.receiver = it;
         try {
             Round<Object> round = rounds[index];
             if (boundary != null) {
@@ -239,6 +240,11 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
 
         /** The next toss of the process in the round, both counted from 0. */
         boolean toss(Pid process, int round);
+
+        /** The round under which p0 tosses the common coin of a round: -2 for round 0, and so on down. It is its own inverse. */
+        static int common(int round) {
+            return INIT - 1 - round;
+        }
 
         /** For protocols that toss none: a toss is an error. */
         static Coins none() {

@@ -241,15 +241,12 @@ class ProcessHostTest {
     }
 
     @Test
-    void a_phase_has_rounds_that_can_be_told_apart() {
+    void a_phase_has_a_round_and_may_repeat_it() {
         assertThatThrownBy(() -> bound(new Odd(List.of())))
                 .isInstanceOf(ProtocolException.class)
                 .hasMessage("dev.earshot.specs.ProcessHostTest$Odd.rounds() gives no round; a phase has at least one");
-        assertThatThrownBy(() -> bound(new Odd(List.of(new Idle(), new Idle()))))
-                .isInstanceOf(ProtocolException.class)
-                .hasMessage(
-                        "dev.earshot.specs.ProcessHostTest$Odd.rounds() gives Idle twice; rounds are told apart by their"
-                                + " classes: make a second class");
+        assertThat(bound(new Odd(List.of(new Idle(), new Idle()))).roundsPerPhase())
+                .isEqualTo(2);
     }
 
     @Test

@@ -34,12 +34,18 @@ final class SeededCoins implements Coins {
 
     @Override
     public boolean toss(Pid process, int inRound) {
-        if (inRound != round) {
+        boolean isCommon = inRound < INIT;
+        if (inRound != round && !isCommon) {
             round = inRound;
             tossed = 0;
         }
+        // deployed members agree on the lower half of their seeds only
         boolean outcome = given == null
-                ? (mix(mix(mix(seed + inRound) + process.index()) + tossed++) & 1) != 0
+                ? ((isCommon
+                                        ? mix(mix((int) seed) + inRound)
+                                        : mix(mix(mix(seed + inRound) + process.index()) + tossed++))
+                                & 1)
+                        != 0
                 : given.toss(process, inRound);
         if (listener != null) {
             listener.tossed(inRound, outcome);

@@ -11,6 +11,7 @@ import dev.earshot.runtime.monitor.RunRecord.Result;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
@@ -167,7 +168,7 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
     }
 
     private static RecordedCoins.Toss place(Pid p, int round) {
-        return new RecordedCoins.Toss(round, p, false);
+        return new RecordedCoins.Toss(round, round < Coins.INIT ? Pid.of(0) : p, false);
     }
 
     /** The toss that the process made in the run; a process that has stopped gets a seeded one. */

@@ -124,7 +124,8 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
                 probe,
                 notices,
                 invariants,
-                probe == null ? random.nextLong() : probe.seed(),
+                // the lower half decides the common coin, and is the same at all members
+                probe == null ? random.nextLong() << Integer.SIZE : probe.seed(),
                 now,
                 this::outcome);
         this.intake = new Intake(settings.intakeBytes());

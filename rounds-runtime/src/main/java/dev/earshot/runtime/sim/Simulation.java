@@ -140,7 +140,8 @@ public final class Simulation<P extends RoundProcess<?, ?>> implements Operated 
         int p = context.self().index();
         // a process that recovers must not repeat its earlier tosses
         MemberMachine.Builder<P> machine = MemberMachine.builder(context, transports.get(p))
-                .seed(coins + replaced * 0xd1342543de82ef95L)
+                // the lower half decides the common coin
+                .seed(coins + ((long) replaced << Integer.SIZE))
                 .faults(senders.get(p))
                 .overseen();
         if (recovery != null) {

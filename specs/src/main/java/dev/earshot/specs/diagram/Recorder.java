@@ -61,7 +61,14 @@ final class Recorder<P extends RoundProcess<?, ?>> {
         };
         Coins notedCoins = (process, round) -> {
             boolean outcome = given.toss(process, round);
-            tossed.computeIfAbsent(process, first -> new ArrayList<>()).add(outcome);
+            if (round < Coins.INIT) {
+                // the common coin is shown as the first coin of every process
+                PidSet.all(schedule.n())
+                        .forEach(p -> tossed.computeIfAbsent(p, first -> new ArrayList<>())
+                                .add(0, outcome));
+            } else {
+                tossed.computeIfAbsent(process, first -> new ArrayList<>()).add(outcome);
+            }
             return outcome;
         };
         this.run = schedule.start().isPresent()

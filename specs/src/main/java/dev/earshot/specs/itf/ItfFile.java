@@ -50,6 +50,8 @@ public final class ItfFile {
     /** Only the first release wrote traces without the types of the variables. */
     private final boolean untyped;
 
+    private final int leastRound;
+
     /** Reads the text twice, since the states may come before what is needed to read them. */
     private ItfFile(String name, TraceText text) throws IOException {
         this.expect = new Expect(name);
@@ -71,6 +73,7 @@ public final class ItfFile {
                     "version " + version.kind() + " of the format is unknown; this Earshot reads versions "
                             + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_COLLECTIONS);
         }
+        this.leastRound = written < ItfWriter.VERSION_WITH_COLLECTIONS ? Coins.INIT : Integer.MIN_VALUE;
         this.untyped = written == ItfWriter.VERSION && !meta.members().containsKey("varTypes");
         this.protocol = expect.string(expect.member(replay, "protocol"), "the name of a class");
         this.parameters = parameters(expect.member(replay, "parameters"));
@@ -159,7 +162,7 @@ public final class ItfFile {
     private RecordedCoins.Toss toss(Json json) {
         Json.Record toss = expect.object(json, "a coin toss");
         return new RecordedCoins.Toss(
-                expect.integer(expect.member(toss, "round"), "a round", Coins.INIT, Integer.MAX_VALUE),
+                expect.integer(expect.member(toss, "round"), "a round", leastRound, Integer.MAX_VALUE),
                 expect.pid(expect.member(toss, "process"), inputs.size()),
                 expect.bool(expect.member(toss, "outcome"), "the outcome of a toss"));
     }

@@ -2,6 +2,7 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.RecordedCoins;
@@ -46,7 +47,7 @@ public final class ItfWriter {
     /** The version for runs with the tags of {@link #writeTagged}. They may have altered messages too. */
     public static final int VERSION_WITH_TAGS = 3;
 
-    /** The version for runs with collections, arrays, helper objects or optional numbers. */
+    /** The version for runs with collections, arrays, helper objects, optional numbers or a common coin. */
     static final int VERSION_WITH_COLLECTIONS = 4;
 
     static final List<String> RESERVED = List.of("round", "phase", "ho");
@@ -218,7 +219,8 @@ public final class ItfWriter {
         Map<String, Json> replay = new LinkedHashMap<>();
         List<Json> altered = altered(schedule, exact);
         int version = tags ? VERSION_WITH_TAGS : altered.isEmpty() ? VERSION : VERSION_WITH_ALTERED;
-        replay.put("version", Json.number(collections ? VERSION_WITH_COLLECTIONS : version));
+        boolean hasCommonCoin = schedule.coins().stream().anyMatch(toss -> toss.round() < Coins.INIT);
+        replay.put("version", Json.number(collections || hasCommonCoin ? VERSION_WITH_COLLECTIONS : version));
         if (collections && tags) {
             replay.put("tagged", Encoding.of(true));
         }

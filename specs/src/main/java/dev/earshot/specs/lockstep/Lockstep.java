@@ -52,6 +52,9 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     /** Whether all have sent in the round that is next. */
     private boolean hasSent;
 
+    /** Null until a process asks for it in this round. */
+    private Boolean commonCoin;
+
     private Lockstep(Protocol<P> protocol, List<?> inputs, Coordinators coordinators, Coins coins) {
         this(protocol, atLeastOne(protocol, inputs).size(), 0, PidSet.all(inputs.size()), coordinators, coins);
         protocol.requireOrdered(inputs);
@@ -79,7 +82,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         this.first = round;
         this.round = round;
         this.alive = alive;
-        this.hosts = hosts(n, coordinators, coins);
+        this.hosts = hosts(n, coordinators, (p, in) -> in < Coins.INIT ? commonCoin(coins, in) : coins.toss(p, in));
         this.earlier = hosts(n, coordinators, Coins.none());
         this.messages = new Messages(protocol, n);
         this.slots = new Incoming<>(n);
@@ -140,6 +143,13 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         protocol.fields().refuseShareable(hosts.get(p).process());
     }
 
+    private boolean commonCoin(Coins coins, int key) {
+        if (commonCoin == null) {
+            commonCoin = coins.toss(Pid.of(0), key);
+        }
+        return commonCoin;
+    }
+
     private List<ProcessHost<P>> hosts(int n, Coordinators coordinators, Coins coins) {
         List<ProcessHost<P>> made = new ArrayList<>();
         for (int p = 0; p < n; p++) {
@@ -179,6 +189,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         }
         send();
         hasSent = false;
+        commonCoin = null;
         before.hearing(heardOf);
         messages.check(round, heardOf.altered());
         for (int p = 0; p < hosts.size(); p++) {

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /** Coin tosses that are recorded as they are made, from a seed or from an earlier record. */
 public final class RecordedCoins implements Coins {
-    /** One toss; several by one process in one round are in the order made. */
+    /** One toss; several by one process in one round are in the order made. That of a common coin has the round {@link Coins#common}. */
     public record Toss(int round, Pid process, boolean outcome) {}
 
     /** One process in one round. */
@@ -23,7 +23,9 @@ public final class RecordedCoins implements Coins {
     private RecordedCoins(List<Toss> given, long seed) {
         for (Toss toss : given) {
             this.given
-                    .computeIfAbsent(new Place(toss.round(), toss.process()), place -> new ArrayList<>())
+                    .computeIfAbsent(
+                            new Place(toss.round(), toss.round() < INIT ? Pid.of(0) : toss.process()),
+                            place -> new ArrayList<>())
                     .add(toss.outcome());
         }
         this.seed = seed;
@@ -45,7 +47,7 @@ public final class RecordedCoins implements Coins {
     @Override
     public boolean toss(Pid process, int round) {
         Place place = new Place(round, process);
-        int earlier = counts.merge(place, 1, Integer::sum) - 1;
+        int earlier = round < INIT ? 0 : counts.merge(place, 1, Integer::sum) - 1;
         List<Boolean> recorded = given.getOrDefault(place, List.of());
         boolean outcome = earlier < recorded.size()
                 ? recorded.get(earlier)

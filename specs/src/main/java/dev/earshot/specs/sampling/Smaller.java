@@ -4,6 +4,7 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Inputs;
@@ -45,10 +46,13 @@ final class Smaller {
         List<HeardOfSets> kept = new ArrayList<>(from.rounds());
         kept.subList(start, end).clear();
         List<RecordedCoins.Toss> coins = from.coins().stream()
-                .filter(toss -> toss.round() < start || toss.round() >= end)
-                .map(toss -> toss.round() < start
+                .filter(toss -> round(toss) < start || round(toss) >= end)
+                .map(toss -> round(toss) < start
                         ? toss
-                        : new RecordedCoins.Toss(toss.round() - (end - start), toss.process(), toss.outcome()))
+                        : new RecordedCoins.Toss(
+                                toss.round() - Integer.signum(toss.round()) * (end - start),
+                                toss.process(),
+                                toss.outcome()))
                 .toList();
         Schedule same =
                 new Schedule(from.protocol(), from.parameters(), from.inputs(), from.coordinators(), coins, kept);
@@ -97,8 +101,10 @@ final class Smaller {
         List<Object> keptInputs = new ArrayList<>();
         kept.forEach(p -> keptInputs.add(from.inputs().get(p.index())));
         List<RecordedCoins.Toss> coins = from.coins().stream()
-                .filter(toss -> kept.contains(toss.process()))
-                .map(toss -> new RecordedCoins.Toss(toss.round(), Pid.of(kept.indexOf(toss.process())), toss.outcome()))
+                .filter(toss -> toss.round() < Coins.INIT || kept.contains(toss.process()))
+                .map(toss -> toss.round() < Coins.INIT
+                        ? new RecordedCoins.Toss(toss.round(), Pid.of(0), toss.outcome())
+                        : new RecordedCoins.Toss(toss.round(), Pid.of(kept.indexOf(toss.process())), toss.outcome()))
                 .toList();
         List<HeardOfSets> sets = from.rounds().stream()
                 .map(round -> HeardOfSets.of(kept.stream()
@@ -220,6 +226,10 @@ final class Smaller {
 
     private static Stream<Object> lower(List<Object> domain, Object now) {
         return domain.stream().takeWhile(value -> !Content.same(value, now));
+    }
+
+    private static int round(RecordedCoins.Toss toss) {
+        return Math.max(toss.round(), Coins.common(toss.round()));
     }
 
     private Schedule withInputs(List<Object> inputs) {

@@ -55,6 +55,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reads one algorithm: its initial state, its rounds, then its claims. */
 final class ProtocolReader<P extends RoundProcess<?, ?>> {
@@ -326,7 +327,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         }
         defined.addAll(machine.target.defined);
         List<MailboxOperator> operators = machine.target.operators;
-        List<Coin> coins = machine.target.coins;
+        List<Coin> coins = Stream.concat(Stream.ofNullable(machine.target.commonCoin), machine.target.coins.stream())
+                .toList();
         branches.addAll(machine.target.branches());
         putOut.ifPresent(defined::addAll);
         Optional<List<Definedness>> waiting = enough.defined(round, process(p, view), p, received, operators);

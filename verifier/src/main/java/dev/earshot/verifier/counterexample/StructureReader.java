@@ -8,6 +8,7 @@ import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
@@ -203,6 +204,14 @@ final class StructureReader {
         for (int p = 0; p < n(); p++) {
             Value process = new Value.Process(p);
             for (Coin coin : coins) {
+                if (coin.function().parameters().isEmpty()) {
+                    if (p == 0) {
+                        Term side = Terms.apply(coin.function());
+                        tosses.add(new RecordedCoins.Toss(
+                                Coins.common(round), Pid.of(0), Evaluator.holds(side, completed(structure, side))));
+                    }
+                    continue;
+                }
                 Value tossed =
                         Evaluator.evaluate(coin.when(), completed(structure, coin.when()), Map.of(self, process));
                 if (tossed instanceof Value.Truth truth && truth.value()) {

@@ -53,6 +53,8 @@ public final class Notes {
                                                         + " messages, and there may be states that no run reaches: "
                                                         + why
                                                 : "senders stand in the order of their names: " + why;
+                                    case COMMON_COIN ->
+                                        "all processes see the same common coin, and both sides were tried";
                                     case ALIVE -> "states keep who is alive: " + why;
                                     case COORDINATOR ->
                                         done.plan().setup().everyChoice()
@@ -122,7 +124,7 @@ public final class Notes {
     }
 
     private static boolean isPremise(Refinement.What what) {
-        return what == Refinement.What.COORDINATOR;
+        return what == Refinement.What.COORDINATOR || what == Refinement.What.COMMON_COIN;
     }
 
     private static String whyAlike(SearchSpace<?> plan) {

@@ -63,7 +63,15 @@ final class Known {
         }
         if (owner == Mailbox.class) {
             return switch (name) {
-                case "size", "isEmpty", "isMajority", "isComplete", "where", "count", "exists", "forAll" -> Use.NOTHING;
+                case "commonCoin",
+                        "size",
+                        "isEmpty",
+                        "isMajority",
+                        "isComplete",
+                        "where",
+                        "count",
+                        "exists",
+                        "forAll" -> Use.NOTHING;
                 case "min", "max", "smallest", "smallestMostOften", "countOf" -> Use.OWN_ORDER;
                 case "any", "maxBy" -> Use.PICK;
                 case "has", "from", "iterator", "stream" -> Use.PROCESS;

@@ -112,6 +112,11 @@ public final class Scopes {
     private VerdictScope proof(List<Premise> stated, List<StatedClaim> conditions, List<Sequent> own) {
         List<Premise> all = new ArrayList<>(everywhere());
         all.addAll(stated);
+        if (system.rounds().stream()
+                .flatMap(round -> round.coins().stream())
+                .anyMatch(coin -> coin.function().parameters().isEmpty())) {
+            all.add(new Premise(Kind.ASSUMPTION, "all processes see the same common coin"));
+        }
         new FirstLiars(protocol, system, conditions)
                 .premise(Stream.concat(foundation.stream(), own.stream()).toList())
                 .ifPresent(all::add);

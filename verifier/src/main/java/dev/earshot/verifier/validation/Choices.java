@@ -66,7 +66,13 @@ final class Choices {
 
     /** The outcomes that were drawn, for the code. */
     Coins coins() {
-        return (p, round) -> tosses.get(p.index()).get(used[p.index()]++);
+        return (p, round) ->
+                round < Coins.INIT ? commonCoin() : tosses.get(p.index()).get(used[p.index()]++);
+    }
+
+    /** An outcome was drawn for it as for the others, so the last one is not used otherwise. */
+    private boolean commonCoin() {
+        return tosses.get(0).get(tosses.get(0).size() - 1);
     }
 
     /** Compares how many coins the code has tossed. */
@@ -104,6 +110,12 @@ final class Choices {
 
     private void toss(Coin coin) {
         Structure.Builder builder = structure.toBuilder();
+        if (coin.function().parameters().isEmpty()) {
+            pending.remove(coin.function());
+            structure =
+                    builder.set(coin.function(), new Value.Truth(commonCoin())).build();
+            return;
+        }
         for (int p : world.watched) {
             Map<Var, Value> self = Map.of(process, new Value.Process(p));
             boolean made = JavaValues.truth(Evaluator.evaluate(coin.when(), structure, self));

@@ -7,6 +7,7 @@ import dev.earshot.cli.options.ValueText;
 import dev.earshot.cli.ui.worker.Draft.Coin;
 import dev.earshot.cli.ui.worker.Draft.Round;
 import dev.earshot.cli.ui.worker.Draft.Start;
+import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Moment;
@@ -226,7 +227,16 @@ final class Edits {
         }
         List<Coin> tosses = new ArrayList<>(draft.coins());
         tosses.removeIf(coin -> coin.round() == round && coin.process() == process);
-        outcomes.chars().forEach(side -> tosses.add(new Coin(round, process, side == '1')));
+        int common = Coins.common(round);
+        boolean startsWithCommon =
+                round >= 0 && loaded.executed().schedule().coins().stream().anyMatch(toss -> toss.round() == common);
+        if (startsWithCommon) {
+            tosses.removeIf(coin -> coin.round() == common);
+            tosses.add(new Coin(common, 0, outcomes.charAt(0) == '1'));
+        }
+        outcomes.chars()
+                .skip(startsWithCommon ? 1 : 0)
+                .forEach(side -> tosses.add(new Coin(round, process, side == '1')));
         return draft.withChoices(draft.coordinators(), tosses);
     }
 

@@ -23,9 +23,11 @@ public final class Suggestions {
                 "java.lang.System",
                 "the clock, the environment or output; a round depends on its mailbox and state only");
         BY_PREFIX.put("java.lang.Thread", "threads; rounds run alone");
-        BY_PREFIX.put("java.util.Random", "randomness that a proof cannot see; use coin()");
-        BY_PREFIX.put("java.util.concurrent.ThreadLocalRandom", "randomness that a proof cannot see; use coin()");
-        BY_PREFIX.put("java.util.random", "randomness that a proof cannot see; use coin()");
+        BY_PREFIX.put("java.util.Random", "randomness that a proof cannot see; use coin() or in.commonCoin()");
+        BY_PREFIX.put(
+                "java.util.concurrent.ThreadLocalRandom",
+                "randomness that a proof cannot see; use coin() or in.commonCoin()");
+        BY_PREFIX.put("java.util.random", "randomness that a proof cannot see; use coin() or in.commonCoin()");
         BY_PREFIX.put("java.util.stream", "streams; use count, exists, forAll, any, min or maxBy of the mailbox");
         BY_PREFIX.put("java.util.concurrent", "concurrency; rounds run alone");
         BY_PREFIX.put("java.io", "input or output; a round depends on its mailbox and state only");
@@ -60,7 +62,8 @@ public final class Suggestions {
             }
         }
         if (owner.getName().startsWith("java.util.Random") || owner.getName().endsWith("Random")) {
-            return new Unreadable(called + ": randomness that a proof cannot see; use coin()", method);
+            return new Unreadable(
+                    called + ": randomness that a proof cannot see; use coin() or in.commonCoin()", method);
         }
         return new Unreadable(
                 called + " is not known to the reader; write what it does in your own static or private method",

@@ -34,7 +34,7 @@ final class Construction {
             throw new Unreadable(
                     "new " + type.getSimpleName() + "; only records are made in rounds and claims: "
                             + (Random.class.isAssignableFrom(type)
-                                    ? "for randomness use coin()"
+                                    ? "for randomness use coin() or in.commonCoin()"
                                     : "make it a record, or a field of the process"),
                     type.getSimpleName());
         }

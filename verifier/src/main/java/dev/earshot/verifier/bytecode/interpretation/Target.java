@@ -85,6 +85,9 @@ public final class Target {
     public final Set<Function> tentative = new HashSet<>();
 
     public final List<Coin> coins = new ArrayList<>();
+
+    /** Null unless the code asks for it. */
+    public Coin commonCoin;
     /** In loops, the conditions without which the code throws. */
     private final List<Map.Entry<Path, Term>> checks = new ArrayList<>();
 

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.meanings;
 
+import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -38,6 +39,23 @@ final class ProcessMeanings {
         addOfGroup(table, "left()", call -> inTurn(Terms.sub(position(call), Terms.integer(1))));
         addOfGroup(table, "right()", call -> inTurn(Terms.add(position(call), Terms.integer(1))));
         table.add(process, "coin()", ProcessMeanings::toss);
+        table.add(Mailbox.class, "commonCoin()", ProcessMeanings::commonCoin);
+    }
+
+    /** One constant for each round. */
+    private static Val commonCoin(Call call) {
+        Target target = call.machine().target;
+        if (target.kind != Target.Kind.UPDATE) {
+            throw new Unreadable(
+                    "commonCoin() outside update; ask it in update and keep the outcome in a field", "commonCoin");
+        }
+        if (target.commonCoin == null) {
+            target.commonCoin = new Coin(
+                    Function.of(call.machine().model.unused("commonCoin"), List.of(), Sort.BOOL, Role.ENVIRONMENT),
+                    Literal.TRUE,
+                    call.site().visible().place());
+        }
+        return Val.bool(Terms.apply(target.commonCoin.function()));
     }
 
     /** Adds a method that throws until the process has its place in a group. */

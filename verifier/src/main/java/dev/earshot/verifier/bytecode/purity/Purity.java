@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.purity;
 
+import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
@@ -280,7 +281,8 @@ public final class Purity {
     }
 
     private void requireHarmless(Class<?> owner, String name, String descriptor) {
-        if (owner == RoundProcess.class && name.equals("coin")) {
+        if ((owner == RoundProcess.class && name.equals("coin"))
+                || (owner == Mailbox.class && name.equals("commonCoin"))) {
             throw new Unreadable(what + " tosses a coin" + RULE + ": toss it in update and keep the outcome", name);
         }
         if (!SideEffectFree.isCall(owner, name, descriptor)) {

@@ -2,6 +2,7 @@ package dev.earshot.verifier.explore.hearing;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.explore.state.Product;
+import dev.earshot.verifier.explore.state.Refinement;
 import dev.earshot.verifier.explore.state.RoundNumbers;
 import dev.earshot.verifier.explore.state.SearchSpace;
 import dev.earshot.verifier.explore.state.StateLayout;
@@ -11,6 +12,9 @@ import dev.earshot.verifier.explore.step.Moves;
 import dev.earshot.verifier.explore.symmetry.Symmetry;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * The successors of a global state: the choices of each process, combined. One per thread.
@@ -52,6 +56,8 @@ public final class Expander<P extends RoundProcess<?, ?>> {
     private final boolean keepsHeard;
     /** Whether a process may know its name; if not, all do the same in the same situation. */
     private final boolean named;
+
+    private final boolean hasCommonCoin;
     /** Whether updates depend only on the contents of what was received, and how often. */
     private final boolean byContents;
 
@@ -85,6 +91,12 @@ public final class Expander<P extends RoundProcess<?, ?>> {
     private int changed;
     private int[] state;
 
+    /** The same where the common coin shows true; null if there is none, and in that one. */
+    private final Expander<P> heads;
+
+    /** Which of the two gave the last successor. */
+    private Expander<P> active = this;
+
     /** @param symmetry how states are renamed, or null if they are not */
     public Expander(SearchSpace<P> plan, LocalStep<P> step, Symmetry<P> symmetry) {
         this.plan = plan;
@@ -98,6 +110,7 @@ public final class Expander<P extends RoundProcess<?, ?>> {
         this.named = plan.triesNames();
         this.byContents = plan.byContents();
         this.step = step;
+        this.hasCommonCoin = plan.kept().why().containsKey(Refinement.What.COMMON_COIN);
         this.locals = new LocalMoves<>(plan.setup(), step, symmetry);
         this.symmetry = symmetry;
         this.kernels = new KernelLayers(n, plan.deadline());
@@ -110,15 +123,28 @@ public final class Expander<P extends RoundProcess<?, ?>> {
         this.everybody = Schedules.identity(n);
         this.taken = new int[n];
         this.successor = new int[layout.width()];
+        this.heads = step.otherSide(plan)
+                .map(other ->
+                        new Expander<>(plan, other, symmetry == null ? null : new Symmetry<>(plan, layout, other)))
+                .orElse(null);
     }
 
     /** The approximate size of the caches in bytes. */
     public long bytes() {
-        return locals.bytes();
+        return locals.bytes() + (heads == null ? 0 : heads.bytes());
     }
 
     /** Gives the sink every successor of the state under these heard-of assignments. */
     public void expand(int[] from, List<Product> hearing, Sink sink) {
+        active = this;
+        expandSide(from, hearing, sink);
+        if (heads != null) {
+            active = heads;
+            heads.expandSide(from, hearing, sink);
+        }
+    }
+
+    private void expandSide(int[] from, List<Product> hearing, Sink sink) {
         state = from;
         int round = from[StateLayout.ROUND];
         int coordinator = layout.coordinatorOf(from);
@@ -239,7 +265,7 @@ public final class Expander<P extends RoundProcess<?, ?>> {
         }
         if (detail == LocalMoves.Detail.ALIVE) {
             combineByKernel(sink);
-        } else if (detail != LocalMoves.Detail.STATE || canFail() || !sink.knows(choices)) {
+        } else if (detail != LocalMoves.Detail.STATE || hasCommonCoin || canFail() || !sink.knows(choices)) {
             combine(0, false, layout.aliveOf(state), product.meeting(), sink);
         }
     }
@@ -344,6 +370,9 @@ public final class Expander<P extends RoundProcess<?, ?>> {
 
     /** The heard-of set with which the process took its choice in the successor given last. */
     public int heard(int p) {
+        if (active != this) {
+            return active.heard(p);
+        }
         int heard = choices[p].heard()[taken[p]];
         if (!arranges) {
             return heard;
@@ -357,6 +386,9 @@ public final class Expander<P extends RoundProcess<?, ?>> {
 
     /** The senders whose messages the process received altered in the successor given last. */
     public int altered(int p) {
+        if (active != this) {
+            return active.altered(p);
+        }
         return choices[p].heard()[taken[p]] & ~choices[p].safe()[taken[p]];
     }
 
@@ -365,6 +397,9 @@ public final class Expander<P extends RoundProcess<?, ?>> {
      * throws; null if a send does, so that nobody moves.
      */
     public int[] moved() {
+        if (active != this) {
+            return active.moved();
+        }
         if (silenced) {
             return null;
         }
@@ -374,10 +409,34 @@ public final class Expander<P extends RoundProcess<?, ?>> {
     }
 
     /**
+     * The expander for a side of the common coin with which all processes move so.
+     *
+     * @param side is told that side, if there is such a coin
+     */
+    public Expander<P> sideOf(int[] from, int[] heard, int[] altered, int[] moved, Consumer<Boolean> side) {
+        if (heads == null) {
+            return this;
+        }
+        boolean isTails = IntStream.range(0, n)
+                .allMatch(p -> causeIfAny(from, heard, altered[p], p, moved[p]).isPresent());
+        side.accept(!isTails);
+        return isTails ? this : heads;
+    }
+
+    /**
      * The cause of the process's move from this global state to that local state, when these senders' messages are
      * altered.
      */
     public LocalMoves.Cause cause(int[] from, int[] heard, int altered, int p, int next) {
+        int round = from[StateLayout.ROUND];
+        return causeIfAny(from, heard, altered, p, next).orElseThrow(() -> {
+            plan.refuseDoubtful("p" + p + " moved from a state to another in round " + round
+                    + ", and not in the same state and on the same messages again");
+            return new AssertionError("p" + p + " does not move again as it has moved");
+        });
+    }
+
+    private Optional<LocalMoves.Cause> causeIfAny(int[] from, int[] heard, int altered, int p, int next) {
         int round = from[StateLayout.ROUND];
         int coordinator = rotatingOr(layout.coordinatorOf(from));
         int[] mailbox = new int[n];
@@ -385,13 +444,6 @@ public final class Expander<P extends RoundProcess<?, ?>> {
             mailbox[q] = (heard[p] >>> q & 1) == 0 ? 0 : step.send(round, coordinator, q, from[layout.locals() + q])[p];
         }
         return locals.cause(
-                        new LocalMoves.Situation(round, coordinator, p, from[layout.locals() + p], mailbox),
-                        altered,
-                        next)
-                .orElseThrow(() -> {
-                    plan.refuseDoubtful("p" + p + " moved from a state to another in round " + round
-                            + ", and not in the same state and on the same messages again");
-                    return new AssertionError("p" + p + " does not move again as it has moved");
-                });
+                new LocalMoves.Situation(round, coordinator, p, from[layout.locals() + p], mailbox), altered, next);
     }
 }

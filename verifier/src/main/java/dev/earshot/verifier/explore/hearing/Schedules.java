@@ -88,11 +88,20 @@ public final class Schedules<P extends RoundProcess<?, ?>> {
             List<PidSet> sets = new ArrayList<>();
             List<HeardOfSets.Altered> altered = new ArrayList<>();
             int[] originals = inverse(places);
+            int common = Coins.common(first + r);
+            Expander<P> side = move.moved() == null
+                    ? expander
+                    : expander.sideOf(
+                            state,
+                            move.heard(),
+                            move.altered(),
+                            move.moved(),
+                            outcome -> coins.add(new Toss(common, Pid.of(0), outcome)));
             for (int p = 0; p < n; p++) {
                 Pid receiver = Pid.of(p);
                 sets.add(PidSet.ofBits(Symmetry.renameSet(move.heard()[places[p]], originals)));
                 if (move.moved() != null) {
-                    LocalMoves.Cause cause = expander.cause(
+                    LocalMoves.Cause cause = side.cause(
                             state, move.heard(), move.altered()[places[p]], places[p], move.moved()[places[p]]);
                     for (boolean outcome : cause.tosses()) {
                         coins.add(new Toss(first + r, receiver, outcome));

@@ -3,6 +3,7 @@ package dev.earshot.verifier.explore.search;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
@@ -359,8 +360,16 @@ final class InductionSearch<P extends RoundProcess<?, ?>> {
         for (int p = 0; p < n && inRound; p++) {
             heard[p] = expander.heard(p);
         }
+        Expander<P> side = successor == null
+                ? expander
+                : expander.sideOf(
+                        state,
+                        heard,
+                        new int[n],
+                        Arrays.copyOfRange(successor, layout.locals(), layout.locals() + n),
+                        outcome -> coins.add(new Toss(Coins.common(state[StateLayout.ROUND]), Pid.of(0), outcome)));
         for (int p = 0; p < n && successor != null; p++) {
-            for (boolean outcome : expander.cause(state, heard, 0, p, successor[layout.locals() + p])
+            for (boolean outcome : side.cause(state, heard, 0, p, successor[layout.locals() + p])
                     .tosses()) {
                 coins.add(new Toss(state[StateLayout.ROUND], Pid.of(p), outcome));
             }

@@ -12,6 +12,8 @@ public class Refinement extends RuntimeException {
         ALIVE,
         /** The coordinator of the phase, or the number of the phase modulo n where they take turns. */
         COORDINATOR,
+        /** Both sides of the common coin. */
+        COMMON_COIN,
         /** One coordinator for all phases. */
         ONE_COORDINATOR,
         /** Several coordinators at one time. */

@@ -2,6 +2,7 @@ package dev.earshot.verifier.explore.step;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.Coins;
+import dev.earshot.verifier.explore.state.Refinement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +15,9 @@ final class CoinScript implements Coins {
     private int next;
     private boolean endless;
 
+    /** The side of the common coin; null if the search does not try both. */
+    Boolean common;
+
     /** Thrown in an update that tosses more coins. */
     private static final class TooMany extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -25,6 +29,12 @@ final class CoinScript implements Coins {
 
     @Override
     public boolean toss(Pid process, int round) {
+        if (round < INIT) {
+            if (common == null) {
+                throw new Refinement(Refinement.What.COMMON_COIN, "the code asks for it");
+            }
+            return common;
+        }
         if (next == MOST) {
             endless = true;
             throw new TooMany();

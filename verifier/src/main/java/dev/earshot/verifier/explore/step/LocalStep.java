@@ -93,6 +93,7 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
     /** @param values how values are permuted, to try whether they are alike, or null */
     private LocalStep(SearchSpace<P> plan, ValuePermutations<P> values) {
         this.values = values;
+        this.script.common = plan.kept().why().containsKey(Refinement.What.COMMON_COIN) ? false : null;
         this.setup = plan.setup();
         this.deadline = plan.deadline();
         this.protocol = setup.protocol();
@@ -121,6 +122,16 @@ public final class LocalStep<P extends RoundProcess<?, ?>> {
 
     public static <P extends RoundProcess<?, ?>> LocalStep<P> of(SearchSpace<P> plan) {
         return new LocalStep<>(plan, plan.permutesValues() ? new ValuePermutations<>(plan) : null);
+    }
+
+    /** A step like this one in which the common coin shows true, if it shows false here. */
+    public Optional<LocalStep<P>> otherSide(SearchSpace<P> plan) {
+        if (!Boolean.FALSE.equals(script.common)) {
+            return Optional.empty();
+        }
+        LocalStep<P> other = new LocalStep<>(plan, values == null ? null : new ValuePermutations<>(plan));
+        other.script.common = true;
+        return Optional.of(other);
     }
 
     /** A local step that does not test value symmetry. */
