@@ -5,6 +5,7 @@ import dev.earshot.specs.account.Status;
 import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.obligation.Obligations;
@@ -56,8 +57,23 @@ public final class Accounting {
     }
 
     /** The claims of a report on code that cannot be read. */
-    static List<ClaimReport> unread(Protocol<?> protocol, Set<String> asked) {
-        return new Verdicts(protocol, asked, List.of());
+    static List<ClaimReport> unread(Protocol<?> protocol, Set<String> asked, Map<String, Trace> refuting) {
+        Map<String, String> kinds = new HashMap<>();
+        Account.of(protocol.spec())
+                .entries()
+                .forEach(claim -> kinds.put(claim.name(), claim.kind().id()));
+        List<ClaimReport> refuted = new ArrayList<>();
+        refuting.forEach((claim, run) -> refuted.add(new ClaimReport(
+                claim,
+                kinds.getOrDefault(claim, Violation.DEFINEDNESS),
+                run.violation()
+                        .map(Violation::where)
+                        .map(Place::of)
+                        .orElse(new Place(protocol.type().getName(), "", 0)),
+                new Verdict.Refuted(run, List.of()),
+                "",
+                List.of())));
+        return new Verdicts(protocol, asked, refuted);
     }
 
     /** The claims of a report. One that was asked for and has no verdict is unknown, so every format shows it. */

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param className the name of its class
  * @param rounds the rounds of a phase, in order
  * @param relations the relations read from its code, as text; empty if the code was refused
- * @param refusals why the code could not be read; if there is one, nothing else was done
+ * @param refusals why the code could not be read; if there is one, the claims are only those that a run refutes
  * @param claims in the order stated
  * @param notes what a reader should know besides: branches that are never taken, assumptions that are not needed
  * @param validation how the relations were compared with the running code

@@ -7,6 +7,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.counterexample.UnreadCode;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.routine.RoutineInvariants;
@@ -165,14 +166,15 @@ public final class Verifier {
             List<Report.Refusal> refusals = reading.refusals().stream()
                     .map(refusal -> new Report.Refusal(Proofs.place(className, refusal.where()), refusal.toString()))
                     .toList();
+            UnreadCode searched = UnreadCode.search(protocol, claims, scheduler::isCancelled);
             return new Report(
                     protocol.name(),
                     className,
                     List.of(),
                     "",
                     refusals,
-                    Accounting.unread(protocol, claims),
-                    List.of(),
+                    Accounting.unread(protocol, claims, searched.runs()),
+                    List.of(searched.note()),
                     Report.Validation.NONE,
                     List.of(),
                     0,

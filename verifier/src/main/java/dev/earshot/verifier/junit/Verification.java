@@ -113,7 +113,10 @@ public final class Verification {
     private void assertReadable() {
         if (!report.refusals().isEmpty()) {
             throw new AssertionError(report.protocol() + " cannot be read, so nothing was verified\n\n"
-                    + report.refusals().stream().map(Refusal::text).collect(Collectors.joining("\n")));
+                    + report.refusals().stream().map(Refusal::text).collect(Collectors.joining("\n"))
+                    + (report.claims().isEmpty()
+                            ? ""
+                            : "\n\n" + Causes.of(report).text(replays)));
         }
         if (report.claims().isEmpty()) {
             assertClaimed();
