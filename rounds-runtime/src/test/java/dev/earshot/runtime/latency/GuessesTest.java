@@ -58,7 +58,7 @@ class GuessesTest {
             rtt¶#DIV/0!¶7¶9                                   :: d:2: '#DIV/0!' is not a number
             rtt¶about 8¶7¶9                                   :: d:2: 'about 8' is not a number
             rtt_us¶n/a¶7¶9                                    :: says us,
-            of 7 :¶s =3 r =3 l =0¶times¶a b c 8ms             :: above it have numbers
+            of 7 :¶s=3 r=3 to l=0¶times¶a b c 8ms             :: above it have numbers
             0¶70¶60¶65                                        :: 'skip 1'
             0,1¶70.5,64¶60.5,64¶65.5,64                       :: 'skip 1'
             p5,2¶p20,3¶p50,7                                  :: may be a table of percentiles
