@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,7 @@ class RefusalAdviceTest {
                     Iterator.class,
                     Stream.class,
                     Collection.class,
+                    IntStream.class,
                     Optional.class,
                     Objects.class)
             .flatMap(type -> Stream.of(type.getDeclaredMethods()))

@@ -27,7 +27,7 @@ final class Sources {
     }
 
     private static final String AFFECTED =
-            "a loop changes what it goes through, or what its stream reads; go through a copy, as in new ArrayList<>(…)";
+            "a loop changes what it goes through, or what its stream reads; go through a copy, as from toList()";
 
     private Sources() {}
 
