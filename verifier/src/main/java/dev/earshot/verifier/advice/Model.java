@@ -74,6 +74,9 @@ record Model(TransitionSystem system, Structure structure) {
                     .map(each -> text(each.content(), variables))
                     .orElse("-");
         }
+        if (datum instanceof Datum.Keyed) {
+            return "{…}";
+        }
         if (datum instanceof Datum.Table table) {
             StringJoiner text = new StringJoiner(",", "[", "]");
             for (int q = 0; q < n(); q++) {

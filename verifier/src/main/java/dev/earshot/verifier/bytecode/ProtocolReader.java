@@ -9,6 +9,7 @@ import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Constants;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Model;
@@ -66,6 +67,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     private final Protocol<P> protocol;
     private final ProcessHost<P> host;
     private final Machine machine;
+    private final Iterations iterations = new Iterations();
     private final Model model;
     private final Output output;
     private final Enough enough;
@@ -74,7 +76,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         this.protocol = protocol;
         this.host = host;
         this.machine = machine;
-        machine.iteration = new Iterations();
+        machine.iteration = iterations;
         this.model = machine.model;
         this.output = new Output(machine, protocol.type());
         this.enough = new Enough(machine, protocol.type());
@@ -116,7 +118,10 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         for (Class<?> c = protocol.type(); c != RoundProcess.class; c = c.getSuperclass()) {
             for (Field field : c.getDeclaredFields()) {
                 int modifiers = field.getModifiers();
-                if (Modifier.isFinal(modifiers) && !Modifier.isStatic(modifiers) && !field.isSynthetic()) {
+                if (Modifier.isFinal(modifiers)
+                        && !Modifier.isStatic(modifiers)
+                        && !field.isSynthetic()
+                        && !isVariable(field)) {
                     Object one = value(field, host.process());
                     Object two = value(field, other);
                     if (!Constants.areSame(one, two)) {
@@ -176,7 +181,12 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                         + " the order of the fields and stores them");
             }
         });
-        heap.forEach((key, value) -> requireAsInSample((Field) key, value));
+        heap.forEach((key, value) -> {
+            // validation compares the state after init
+            if (key instanceof Field field && !(model.hasCollections() && isVariable(field))) {
+                requireAsInSample(field, value);
+            }
+        });
         model.derive(heap, machine.target.defined);
         heap.keySet().removeIf(key -> key instanceof Field field && !isVariable(field));
         return heap;
@@ -242,6 +252,9 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 ? machine.files.constructor(type, descriptor)
                 : machine.files.code(machine.files.selected(type, name, descriptor));
         try {
+            if (model.hasCollections() && (name.equals("init") || name.equals("update"))) {
+                iterations.ownership().enter(at(code, heap));
+            }
             machine.call(code, arguments, heap, Path.START, null);
         } catch (Machine.NeverReturns never) {
             // it always throws, which is an obligation that fails; what it would have done is of no importance
@@ -252,14 +265,33 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         return code;
     }
 
+    private Call at(ClassFiles.Code code, Map<Object, Val> heap) {
+        ClassFiles.Code written = machine.files.written(code);
+        return new Call(
+                machine,
+                written.method().name,
+                "",
+                List.of(),
+                heap,
+                Path.START,
+                new Site(null, written, Lines.first(written.method())));
+    }
+
     /** The values of the state variables; after an error, those they had. */
     private List<Datum> values(Map<Object, Val> heap, Var p, ClassFiles.Code code) {
         List<Datum> values = null;
         try {
+            if (model.hasCollections()) {
+                iterations.ownership().leave(at(code, heap));
+                model.fixLengths(at(code, heap));
+            }
             values = model.values(heap);
         } catch (Unreadable problem) {
             ClassFiles.Code written = machine.files.written(code);
             machine.refusals.add(new Site(null, written, Lines.first(written.method())), problem);
+        } catch (Machine.NeverReturns never) {
+            machine.refusals.add(
+                    at(code, heap).site(), new Unreadable("a list with null is stored; use Optional for its elements"));
         }
         if (values != null) {
             return values;

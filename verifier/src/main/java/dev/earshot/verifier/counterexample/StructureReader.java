@@ -94,9 +94,7 @@ final class StructureReader {
     private Object java(Layout layout, Tense moment, List<Value> at) {
         boolean isGiven = layout.functions().stream().map(moment::of).anyMatch(structure.functions()::contains);
         // a record that a constructor changed would not be the model's; the state after the round is the code's to make
-        return isGiven && moment != Tense.AFTER
-                ? JavaValues.readExactly(layout, this::value, n(), at, moment)
-                : JavaValues.read(layout, this::value, n(), at, moment);
+        return JavaValues.read(layout, this::value, structure, at, moment, isGiven && moment != Tense.AFTER);
     }
 
     /** What arrives in the round. */

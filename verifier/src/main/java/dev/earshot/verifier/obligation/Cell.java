@@ -72,6 +72,18 @@ public record Cell(Function function, List<Var> at, Term guard, Class<?> type) {
                 cells.add(flag);
             }
             collect(maybe.content(), at, Terms.and(guard, flag.term()), cells);
+        } else if (layout instanceof Layout.Keyed keyed) {
+            Datum.Keyed value = keyed.read(List.<Term>copyOf(at), Tense.NOW);
+            if (keyed.origin().isIndexed() && keyed.length().isEmpty()) {
+                cells.add(new Cell(keyed.extent(), at, guard, int.class));
+            }
+            keyed.content()
+                    .ifPresent(content -> collect(
+                            content,
+                            Stream.concat(at.stream(), value.variables().stream())
+                                    .toList(),
+                            Terms.and(guard, value.has()),
+                            cells));
         } else if (layout instanceof Layout.Table table) {
             List<Var> entry = Stream.concat(at.stream(), Stream.of(Var.fresh("q", Sort.PID)))
                     .toList();

@@ -129,16 +129,21 @@ final class Triggers {
     /** Every application of which the variable is a part; with a field after the round, the field before it. */
     private static List<Term> sights(Var variable, Set<Apply> applications) {
         Set<Term> all = new LinkedHashSet<>();
-        if (variable.sort() == Sort.PID) {
-            for (Apply apply : applications) {
-                if (apply.free().contains(variable)) {
-                    all.add(apply);
-                    all.add(Terms.apply(before((Function) apply.symbol()), apply.arguments()));
-                }
+        for (Apply apply : applications) {
+            if (variable.sort() == Sort.PID ? apply.free().contains(variable) : isKey(variable, apply)) {
+                all.add(apply);
+                all.add(Terms.apply(before((Function) apply.symbol()), apply.arguments()));
             }
         }
         all.add(Terms.apply(seed(variable.sort()), variable));
         return List.copyOf(all);
+    }
+
+    /** Whether the variable is a key of a collection that a process has. */
+    private static boolean isKey(Var variable, Apply apply) {
+        return apply.arguments().indexOf(variable) > 0
+                && List.of(Role.STATE, Role.STATE_PRIMED, Role.INITIAL, Role.ENVIRONMENT, Role.OPERATOR)
+                        .contains(((Function) apply.symbol()).role());
     }
 
     private static List<Set<Term>> product(List<Set<Term>> combinations, List<Term> alternatives) {

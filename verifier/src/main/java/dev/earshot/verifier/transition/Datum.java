@@ -1,12 +1,20 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.function.UnaryOperator;
 
 /**
@@ -62,6 +70,100 @@ public sealed interface Datum {
         }
     }
 
+    /**
+     * A set, map, list or array.
+     *
+     * @param key an arbitrary key, element of a set, or index; its terms are variables, which are free in the other two
+     * @param extent of a set or map, whether it has that key; of a list or array, the length
+     * @param value what is at that key; nothing in a set
+     * @hidden
+     */
+    @Internal
+    record Keyed(Origin origin, Datum key, Term extent, Datum value) implements Datum {
+        /** The variables of the key. */
+        public List<Var> variables() {
+            List<Var> variables = new ArrayList<>();
+            key.map(term -> {
+                variables.add((Var) term);
+                return term;
+            });
+            return variables;
+        }
+
+        /** Whether there is an entry at the key. */
+        public Term has() {
+            return origin.isIndexed() && key instanceof Atom index
+                    ? Terms.and(Terms.le(Terms.integer(0), index.term()), Terms.lt(index.term(), extent))
+                    : extent;
+        }
+
+        /** The same with other entries. */
+        public Keyed with(Term otherExtent, Datum otherValue) {
+            return new Keyed(origin, key, otherExtent, otherValue);
+        }
+
+        /** The same entries in another object. */
+        public Keyed from(Origin other) {
+            return new Keyed(other, key, extent, value);
+        }
+    }
+
+    /**
+     * What is known of the object behind a collection.
+     *
+     * @param type its class or a supertype
+     * @param mayCompare whether it may tell keys apart by {@code compareTo}
+     * @param sharers who else may hold it; it can be changed only if nobody does
+     * @hidden
+     */
+    @Internal
+    record Origin(Class<?> type, boolean mayCompare, Set<Object> sharers) {
+        /** Shares what is immutable, or of unknown origin. */
+        public static final Object FOREIGN = "foreign";
+
+        /** Of a new mutable object. */
+        public static Origin of(Class<?> type) {
+            return new Origin(
+                    type, SortedSet.class.isAssignableFrom(type) || SortedMap.class.isAssignableFrom(type), Set.of());
+        }
+
+        /** {@code Set}, {@code Map}, {@code List}, or else the type. */
+        public Class<?> family() {
+            return Set.class.isAssignableFrom(type)
+                    ? Set.class
+                    : Map.class.isAssignableFrom(type)
+                            ? Map.class
+                            : List.class.isAssignableFrom(type) ? List.class : type;
+        }
+
+        /** Whether it is a list or an array. */
+        public boolean isIndexed() {
+            return type.isArray() || family() == List.class;
+        }
+
+        /** Whether it iterates in the natural order of its keys. */
+        public boolean isSorted() {
+            return of(type).mayCompare || type == EnumMap.class || type == EnumSet.class;
+        }
+
+        /** The same with these sharers. */
+        public Origin sharedWith(Set<Object> others) {
+            return new Origin(type, mayCompare, Set.copyOf(others));
+        }
+
+        /** What is known of an object that is one of the two. */
+        public Origin or(Origin other) {
+            Set<Object> all = new HashSet<>(sharers);
+            all.addAll(other.sharers);
+            Class<?> common = type.isAssignableFrom(other.type)
+                    ? type
+                    : other.type.isAssignableFrom(type)
+                            ? other.type
+                            : family() == other.family() ? family() : Object.class;
+            return new Origin(common, mayCompare || other.mayCompare, Set.copyOf(all));
+        }
+    }
+
     /** No value: what is behind null and in an empty option. */
     record Nothing() implements Datum {}
 
@@ -108,6 +210,9 @@ public sealed interface Datum {
                         each.type(), change.apply(each.guard()), each.content().map(change)));
             }
             return new Choice(cases);
+        }
+        if (this instanceof Keyed keyed) {
+            return keyed.with(change.apply(keyed.extent()), keyed.value().map(change));
         }
         if (this instanceof Table table) {
             return new Table(table.key(), table.content().map(change));

@@ -36,7 +36,9 @@ public record Definedness(
         /** The code throws. */
         DEFINED,
         /** An integer overflows, and the code continues with the wrapped value. */
-        IN_RANGE
+        IN_RANGE,
+        /** The code may continue with a value that the logic lacks, such as a set that holds null. */
+        MODELLED
     }
 
     /** Copies the list. */

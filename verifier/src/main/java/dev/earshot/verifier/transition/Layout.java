@@ -1,5 +1,6 @@
 package dev.earshot.verifier.transition;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
@@ -10,6 +11,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * How the values of a field are kept in functions of the process: {@code x}; {@code x.set} and {@code x} for a
@@ -57,6 +60,49 @@ public sealed interface Layout {
 
     /** A map from processes to values: the functions of the content take the key as one more process. */
     record Table(Layout content) implements Layout {}
+
+    /**
+     * A set, map, list or array. The functions of the content take the terms of the key as further arguments.
+     *
+     * @param key the shape of a key or index; its functions are not part of the state
+     * @param extent whether there is an entry at a key; of a list or array, the length
+     * @param length of an array that always has the same length, that length as a term over n
+     * @hidden
+     */
+    @Internal
+    record Keyed(Class<?> type, Layout key, Function extent, Optional<Layout> content, Optional<Term> length)
+            implements Layout {
+        /** Ends the name of each function that is a length. */
+        public static final String LENGTH = ".#";
+
+        /** What the declared type says of the object. */
+        public Datum.Origin origin() {
+            return Datum.Origin.of(type).sharedWith(Set.of(Datum.Origin.FOREIGN));
+        }
+
+        @Override
+        public List<Function> functions() {
+            List<Function> functions = new ArrayList<>(length.isPresent() ? List.of() : List.of(extent));
+            content.ifPresent(it -> functions.addAll(it.functions()));
+            return functions;
+        }
+
+        @Override
+        public Datum.Keyed read(List<Term> at, Tense moment) {
+            List<Term> entry = new ArrayList<>(at);
+            Datum pattern = key.read(List.of(), Tense.NOW).map(term -> {
+                entry.add(Var.fresh("k", term.sort()));
+                return entry.get(entry.size() - 1);
+            });
+            Term known = Terms.apply(moment.of(extent), origin().isIndexed() ? at : entry);
+            Term zero = Terms.integer(0);
+            return new Datum.Keyed(
+                    origin(),
+                    pattern,
+                    origin().isIndexed() ? length.orElse(Terms.ite(Terms.le(zero, known), known, zero)) : known,
+                    content.map(it -> it.read(entry, moment)).orElseGet(Datum.Nothing::new));
+        }
+    }
 
     /** What becomes of one function. */
     record Update(Function function, List<Var> arguments, Term value) {

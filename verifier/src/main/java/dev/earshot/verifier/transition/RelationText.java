@@ -115,7 +115,7 @@ final class RelationText {
         };
         Var sender = operator.sender();
         Term member = seen(operator.member(), operator.receivers().get(0));
-        boolean isWhole = member == Terms.apply(IN, sender);
+        boolean isWhole = sender.sort() == Sort.PID && member == Terms.apply(IN, sender);
         String senders = sender.name() + (isWhole ? " in in" : " with " + Printer.print(member));
         if (operator.key() == Literal.TRUE) {
             return kind + (isWhole ? "{in}" : "{" + senders + "}");
@@ -205,6 +205,11 @@ final class RelationText {
                 parts.add(message(each.content()) + " if " + Printer.print(seen(each.guard(), round.sender())));
             }
             return "one of " + String.join(", ", parts);
+        }
+        if (datum instanceof Datum.Keyed keyed) {
+            return "{" + message(keyed.key())
+                    + (keyed.value() instanceof Datum.Nothing ? "" : " -> " + message(keyed.value())) + " : "
+                    + Printer.print(seen(keyed.has(), round.sender())) + "}";
         }
         if (datum instanceof Datum.Table table) {
             return "[" + table.key().name() + " -> " + message(table.content()) + "]";

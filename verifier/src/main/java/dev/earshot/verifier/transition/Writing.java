@@ -2,7 +2,6 @@ package dev.earshot.verifier.transition;
 
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
@@ -27,6 +26,8 @@ final class Writing {
             }
         } else if (layout instanceof Layout.Choice choice) {
             writeChoice(choice, at, value, out);
+        } else if (layout instanceof Layout.Keyed keyed) {
+            writeKeyed(keyed, at, (Datum.Keyed) fitting(value, Datum.Keyed.class, layout), out);
         } else if (layout instanceof Layout.Table table) {
             Datum.Table map = (Datum.Table) fitting(value, Datum.Table.class, layout);
             write(table.content(), with(at, map.key()), map.content(), out);
@@ -35,6 +36,16 @@ final class Writing {
             Function function = ((Layout.Members) layout).function();
             out.add(new Layout.Update(function, with(at, members.element()), members.body()));
         }
+    }
+
+    private static void writeKeyed(Layout.Keyed layout, List<Var> at, Datum.Keyed value, List<Layout.Update> out) {
+        List<Var> entry = new ArrayList<>(at);
+        entry.addAll((value.key() instanceof Datum.Nothing ? layout.read(List.<Term>copyOf(at), Tense.NOW) : value)
+                .variables());
+        if (layout.length().isEmpty()) {
+            set(layout.extent(), layout.origin().isIndexed() ? at : entry, value.extent(), out);
+        }
+        layout.content().ifPresent(content -> write(content, entry, value.value(), out));
     }
 
     private static void writeMaybe(Layout.Maybe layout, List<Var> at, Datum value, List<Layout.Update> out) {
@@ -86,7 +97,8 @@ final class Writing {
     }
 
     private static void keep(Function function, List<Var> at, List<Layout.Update> out) {
-        List<Var> arguments = function.parameters().size() == at.size() ? at : with(at, Var.fresh("e", Sort.PID));
+        List<Var> arguments = new ArrayList<>(at);
+        function.parameters().stream().skip(at.size()).forEach(sort -> arguments.add(Var.fresh("e", sort)));
         out.add(new Layout.Update(function, arguments, Terms.apply(function, List.copyOf(arguments))));
     }
 

@@ -128,12 +128,15 @@ final class Choices {
 
     private void choose(MailboxOperator operator) {
         Structure.Builder builder = structure.toBuilder();
-        for (List<Value> receivers : tuples(operator.receivers())) {
-            Map<Var, Value> variables = new HashMap<>();
-            for (int i = 0; i < receivers.size(); i++) {
-                variables.put(operator.receivers().get(i), receivers.get(i));
-            }
-            builder.set(operator.function(), receivers, result(operator, variables));
+        if (operator.receivers().size() > 1) {
+            builder.computed(
+                    operator.function(), at -> result(operator, KeyedValues.binding(operator.receivers(), at)));
+        } else {
+            watched()
+                    .forEach(p -> builder.set(
+                            operator.function(),
+                            List.of(p),
+                            result(operator, Map.of(operator.receivers().get(0), p))));
         }
         pending.remove(operator.function());
         structure = builder.build();
@@ -141,22 +144,6 @@ final class Choices {
 
     private List<Value> watched() {
         return Arrays.stream(world.watched).<Value>mapToObj(Value.Process::new).toList();
-    }
-
-    private List<List<Value>> tuples(List<Var> variables) {
-        List<List<Value>> tuples = new ArrayList<>(List.of(List.of()));
-        for (Var variable : variables) {
-            List<List<Value>> longer = new ArrayList<>();
-            for (List<Value> tuple : tuples) {
-                for (Value value : variable == variables.get(0) ? watched() : structure.domain(variable.sort())) {
-                    List<Value> next = new ArrayList<>(tuple);
-                    next.add(value);
-                    longer.add(next);
-                }
-            }
-            tuples = longer;
-        }
-        return tuples;
     }
 
     /** What the mailbox gives, of the lowest process where it is free to choose; anything if it is not defined. */

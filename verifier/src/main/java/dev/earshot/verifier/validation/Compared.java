@@ -2,6 +2,9 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
@@ -92,11 +95,11 @@ final class Compared {
             boolean holds = JavaValues.truth(Evaluator.evaluate(each.condition(), structure, variables));
             if (!holds) {
                 broken = each;
-                inRange &= !each.isInRange();
+                inRange &= each.kind() == Definedness.Kind.DEFINED;
                 certain = each.exact() ? each : certain;
             }
         }
-        if (thrown != null && broken == null) {
+        if (thrown != null && broken == null && defined.stream().noneMatch(Compared::rangesOverIntegers)) {
             throw new AssertionError(
                     context(what + " threw " + thrown + ", but all that must be defined is, as read: " + defined),
                     thrown);
@@ -106,6 +109,15 @@ final class Compared {
         }
         outOfRange += inRange ? 0 : 1;
         return thrown == null && inRange;
+    }
+
+    /** Such a condition is evaluated for some integers only, so it may be false unnoticed. */
+    private static boolean rangesOverIntegers(Definedness each) {
+        return !each.exact()
+                && Rewriting.contains(
+                        each.condition(),
+                        part -> part instanceof Bind bind
+                                && bind.variables().stream().anyMatch(it -> it.sort() == Sort.INT));
     }
 
     /** Runs the code; what it throws is the result. */

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What was executed as a structure in which formulas can be evaluated. Values of an ordered type become elements in
@@ -95,7 +96,7 @@ public final class ExecutedStructure implements JavaValues.Filling {
         system.variables().stream()
                 .map(StateVariable::functions)
                 .flatMap(Collection::stream)
-                .map(Function::result)
+                .flatMap(function -> Stream.concat(Stream.of(function.result()), function.parameters().stream()))
                 .forEach(sort -> {
                     if (sort instanceof Sort.Values values) {
                         builder.values(

@@ -2,9 +2,16 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.values.Parts;
+import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +30,15 @@ record Image(Class<?> type, List<@Nullable Object> parts) {
         if (value instanceof PidMap<?> map) {
             return PidMap.of(map.values().size(), q -> of(map.get(q)));
         }
+        if (value instanceof Collection<?>
+                || value instanceof Map<?, ?>
+                || (value != null && value.getClass().isArray())) {
+            List<@Nullable Object> parts = new ArrayList<>();
+            for (Object part : Parts.of(value)) {
+                parts.add(of(part));
+            }
+            return ofParts(Datum.Origin.of(value.getClass()).family(), parts);
+        }
         if (!(value instanceof Record) || value instanceof Image) {
             return value;
         }
@@ -31,6 +47,18 @@ record Image(Class<?> type, List<@Nullable Object> parts) {
             parts.add(of(part));
         }
         return new Image(value.getClass(), parts);
+    }
+
+    /** A set, a map of keys and values in turn, or else a list. */
+    static Object ofParts(Class<?> family, List<@Nullable Object> parts) {
+        if (family != Map.class) {
+            return family == Set.class ? new HashSet<>(parts) : parts;
+        }
+        Map<@Nullable Object, @Nullable Object> map = new HashMap<>();
+        for (int i = 0; i < parts.size(); i += 2) {
+            map.put(parts.get(i), parts.get(i + 1));
+        }
+        return map;
     }
 
     @Override

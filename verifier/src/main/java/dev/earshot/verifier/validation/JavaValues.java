@@ -46,6 +46,8 @@ public final class JavaValues {
         Object of(Class<?> type, List<Object> parts);
     }
 
+    static final Records IMAGES = Image::new;
+
     private JavaValues() {}
 
     /** Stands for an object of which nothing is said: what is behind null, and in an empty option. */
@@ -92,6 +94,8 @@ public final class JavaValues {
             }
         } else if (layout instanceof Layout.Choice choice) {
             writeChoice(choice, object, at, moment, filling, builder);
+        } else if (layout instanceof Layout.Keyed keyed) {
+            KeyedValues.write(keyed, isOpen ? null : object, at, moment, filling, builder);
         } else if (layout instanceof Layout.Table table) {
             for (int e = 0; e < filling.n(); e++) {
                 write(
@@ -190,8 +194,30 @@ public final class JavaValues {
         return new Reading(JavaValues::usual, JavaValues::exactly, n).read(layout, values, at, moment);
     }
 
+    /**
+     * As {@link #read} or {@link #readExactly}, with the keys of collections from the structure.
+     */
+    public static Object read(
+            Layout layout, Values values, Structure keys, List<Value> at, Tense moment, boolean exactly) {
+        return new Reading(
+                        JavaValues::usual,
+                        exactly ? JavaValues::exactly : JavaValues::record,
+                        keys.n(),
+                        KeyedValues.domains(keys, null))
+                .read(layout, values, at, moment);
+    }
+
     /** Makes objects of values in a group of n. */
-    record Reading(Elements elements, Records records, int n) {
+    record Reading(Elements elements, Records records, int n, java.util.function.Function<Sort, List<Value>> domains) {
+        /** Keys of collections are looked for only among the values that every group of n has. */
+        Reading(Elements elements, Records records, int n) {
+            this(
+                    elements,
+                    records,
+                    n,
+                    sort -> KeyedValues.domains(Structure.of(n).build(), null).apply(sort));
+        }
+
         /** The object that there is for the arguments that the functions of the layout take. */
         Object read(Layout layout, Values values, List<Value> at, Tense moment) {
             if (layout instanceof Layout.Plain plain) {
@@ -210,6 +236,12 @@ public final class JavaValues {
             if (layout instanceof Layout.Choice choice) {
                 Value kind = values.of(moment.of(choice.kind()), at);
                 return read(choice.cases().get(((Value.Constant) kind).index()).layout(), values, at, moment);
+            }
+            if (layout instanceof Layout.Keyed keyed) {
+                List<Object> parts = KeyedValues.parts(this, keyed, values, at, moment);
+                return records == IMAGES
+                        ? Image.ofParts(keyed.origin().family(), parts)
+                        : KeyedValues.make(keyed, parts);
             }
             if (layout instanceof Layout.Table table) {
                 return PidMap.of(n, e -> read(table.content(), values, with(at, e.index()), moment));
@@ -247,6 +279,9 @@ public final class JavaValues {
                     }
                 }
                 throw new AssertionError("none of the cases holds: " + choice);
+            }
+            if (datum instanceof Datum.Keyed keyed) {
+                return Image.ofParts(keyed.origin().family(), KeyedValues.parts(this, keyed, values));
             }
             if (datum instanceof Datum.Table table) {
                 return PidMap.of(

@@ -4,8 +4,10 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.transition.Layout;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.NullMarked;
@@ -43,6 +45,17 @@ final class Leaves {
             choice.cases().stream()
                     .filter(each -> each.type().isInstance(object))
                     .forEach(each -> visit(each.layout(), object, n, visitor));
+        } else if (layout instanceof Layout.Keyed keyed) {
+            @Nullable Object[] parts = Parts.of(object);
+            for (int i = 0; i < parts.length; i++) {
+                visit(
+                        object instanceof Map<?, ?> && i % 2 == 0
+                                ? keyed.key()
+                                : keyed.content().orElse(keyed.key()),
+                        parts[i],
+                        n,
+                        visitor);
+            }
         } else if (layout instanceof Layout.Table table) {
             ((PidMap<?>) object).values().forEach(value -> visit(table.content(), value, n, visitor));
         }

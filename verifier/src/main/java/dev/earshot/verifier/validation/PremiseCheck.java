@@ -269,8 +269,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     private static Structure with(List<Layout.Update> updates, Tense moment, Structure before) {
         Structure.Builder after = before.toBuilder();
         for (Layout.Update update : updates) {
-            tuples(update.arguments().size(), before)
-                    .forEach(at -> after.set(moment.of(update.function()), at, value(update, at, before)));
+            after.computed(moment.of(update.function()), at -> value(update, at, before));
         }
         return after.build();
     }

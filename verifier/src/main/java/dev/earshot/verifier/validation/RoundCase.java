@@ -16,6 +16,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.formula.walk.Cost;
 import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Layout;
@@ -179,7 +180,9 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
             comparison.equal("whether p" + q + " sends to p" + p, out.to(p) != null, () -> sends);
             if (sends) {
                 comparison.equal(
-                        "the message of p" + q + " to p" + p, out.to(p), () -> message(round, before, variables));
+                        "the message of p" + q + " to p" + p,
+                        out.to(p),
+                        () -> message(round, before, variables, out.to(p)));
             }
         }
         return true;
@@ -191,8 +194,8 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         return all ? IntStream.range(0, world.n).toArray() : world.watched;
     }
 
-    private Object message(RoundRelation round, Structure before, Map<Var, Value> variables) {
-        return world.images().read(round.message(), (term, extra) -> {
+    private Object message(RoundRelation round, Structure before, Map<Var, Value> variables, Object sent) {
+        return world.images(before, sent).read(round.message(), (term, extra) -> {
             if (extra.isEmpty()) {
                 return Evaluator.evaluate(term, before, variables);
             }
@@ -256,6 +259,9 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
                 compare.accept(tried);
                 return;
             } catch (AssertionError difference) {
+                combinations = next == 0
+                        ? combinations
+                        : Math.max(combinations, tried.choices().combinations());
                 if (next >= combinations) {
                     throw difference;
                 }
@@ -263,7 +269,6 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
             Choices other = step.choices().trying(p, next, round.coins());
             tried = States.Step.of(
                     step.form(), other, other.made(world.structure(), round.operators()), round.updates(), world);
-            combinations = Math.max(combinations, other.combinations());
         }
     }
 }

@@ -3,7 +3,6 @@ package dev.earshot.verifier.validation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
@@ -12,7 +11,6 @@ import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.List;
-import java.util.Map;
 
 /** States of processes against functions. */
 final class States {
@@ -23,29 +21,17 @@ final class States {
         static Step of(
                 TransitionSystem form, Choices choices, Structure before, List<Layout.Update> updates, World world) {
             Structure.Builder after = Structure.of(world.n);
-            updates.forEach(update -> update(update, before, after, world));
+            updates.forEach(update -> update(update, before, after));
             return new Step(form, choices, before, after.build());
         }
     }
 
     /** Gives the function after the step its values, of the terms in the structure before. */
-    private static void update(Layout.Update update, Structure before, Structure.Builder after, World world) {
+    private static void update(Layout.Update update, Structure before, Structure.Builder after) {
         Function function = Tense.AFTER.of(update.function());
-        Var self = update.arguments().get(0);
-        boolean set = update.arguments().size() > 1;
-        for (int p : world.watched) {
-            Value process = new Value.Process(p);
-            if (!set) {
-                after.set(
-                        function, List.of(process), Evaluator.evaluate(update.value(), before, Map.of(self, process)));
-            }
-            for (int e = 0; set && e < world.n; e++) {
-                Value element = new Value.Process(e);
-                Map<Var, Value> variables =
-                        Map.of(self, process, update.arguments().get(1), element);
-                after.set(function, List.of(process, element), Evaluator.evaluate(update.value(), before, variables));
-            }
-        }
+        after.computed(
+                function,
+                at -> Evaluator.evaluate(update.value(), before, KeyedValues.binding(update.arguments(), at)));
     }
 
     /** Compares every field of the process with the functions after the step. */
@@ -53,11 +39,12 @@ final class States {
             Protocol<P> protocol, P process, int p, Step step, World world, Compared comparison, String when) {
         Object[] values = protocol.fields().values(process);
         for (int i = 0; i < values.length; i++) {
+            Object result = values[i];
             StateVariable variable = step.form().variables().get(i);
             comparison.equal(
                     "field " + variable.name() + " of p" + p + " " + when,
                     values[i],
-                    () -> world.images()
+                    () -> world.images(step.before(), result)
                             .read(variable.layout(), given(step.after()), List.of(new Value.Process(p)), Tense.AFTER));
         }
     }

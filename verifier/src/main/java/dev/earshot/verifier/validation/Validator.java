@@ -3,6 +3,8 @@ package dev.earshot.verifier.validation;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Tense;
@@ -196,7 +198,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         for (int i = 0; i < cases && !cancelled.getAsBoolean(); i++) {
             long number = seed + (long) random * step + round.orElse(0);
             group.forEach(each -> each.random++);
-            boolean large = random % LARGE == 0;
+            boolean large = random % LARGE == 0
+                    && repaired.system().functions().stream().allMatch(Validator::isOfTwoProcessesAtMost);
             boolean isLookedAt = random <= LOOKED_AT / step;
             compare(
                     group,
@@ -329,5 +332,11 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         if (scope != Scope.ROUND) {
             claims.add(new ClaimCase<>(instance, world));
         }
+    }
+
+    /** Other functions, which are those of collections, take too long in large groups. */
+    private static boolean isOfTwoProcessesAtMost(Function function) {
+        return function.parameters().size() <= 2
+                && function.parameters().stream().allMatch(Sort.PID::equals);
     }
 }

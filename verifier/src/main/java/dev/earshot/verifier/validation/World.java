@@ -13,6 +13,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.formula.walk.Cost;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -220,12 +221,14 @@ final class World implements JavaValues.Filling {
         JavaValues.Values known = (function, arguments) ->
                 given.get().valueOf(function, arguments).orElseGet(() -> random(function.result(), byte.class));
         return admitted(
-                layout, new JavaValues.Reading(this::object, JavaValues::record, n).read(layout, known, at, moment));
+                layout,
+                new JavaValues.Reading(this::object, JavaValues::record, n, KeyedValues.domains(given.get(), null))
+                        .read(layout, known, at, moment));
     }
 
     /** Reads what is compared with the results of the code. */
-    JavaValues.Reading images() {
-        return new JavaValues.Reading(this::object, Image::new, n);
+    JavaValues.Reading images(Structure keys, Object result) {
+        return new JavaValues.Reading(this::object, JavaValues.IMAGES, n, KeyedValues.domains(keys, result));
     }
 
     /**
@@ -384,6 +387,9 @@ final class World implements JavaValues.Filling {
             return sample(
                     choice.cases().get(random.nextInt(choice.cases().size())).layout());
         }
+        if (layout instanceof Layout.Keyed keyed) {
+            return KeyedValues.sample(keyed, this);
+        }
         if (layout instanceof Layout.Table table) {
             Object usual = sample(table.content());
             double others = random.nextDouble();
@@ -490,6 +496,8 @@ final class World implements JavaValues.Filling {
     /** The structure with this initial state, by process and field. */
     Structure startedAs(Object[][] state) {
         Structure.Builder builder = structure().toBuilder();
+        common.written()
+                .forEach(each -> each.functions().forEach(function -> builder.without(Tense.INITIAL.of(function))));
         write(Tense.INITIAL, state, builder);
         return builder.build();
     }
@@ -533,9 +541,9 @@ final class World implements JavaValues.Filling {
     private Structure.Builder builder() {
         Structure.Builder builder = Structure.of(n).integers(0, n);
         for (StateVariable variable : system.variables()) {
-            variable.functions().forEach(function -> size(function.result(), builder));
+            variable.functions().forEach(function -> size(function, builder));
         }
-        system.initial().input().ifPresent(layout -> layout.functions().forEach(f -> size(f.result(), builder)));
+        system.initial().input().ifPresent(layout -> layout.functions().forEach(f -> size(f, builder)));
         system.parameters()
                 .forEach(parameter ->
                         builder.set(parameter, new Value.Int(parameters.get(Vocabulary.fieldOf(parameter)))));
@@ -564,7 +572,7 @@ final class World implements JavaValues.Filling {
 
     /** Who hears what; of large groups only what is compared. */
     private void write(Layout messages, Structure.Builder builder) {
-        messages.functions().forEach(function -> size(function.result(), builder));
+        messages.functions().forEach(function -> size(function, builder));
         for (int p = 0; p < n; p++) {
             PidSet safe = heardOf.safelyHeard(Pid.of(p));
             for (int q = 0; q < n; q++) {
@@ -586,6 +594,11 @@ final class World implements JavaValues.Filling {
                 JavaValues.write(common.written().get(i).layout(), state[p][i], p, moment, this, builder);
             }
         }
+    }
+
+    private void size(Function function, Structure.Builder builder) {
+        size(function.result(), builder);
+        function.parameters().forEach(sort -> size(sort, builder));
     }
 
     private void size(Sort sort, Structure.Builder builder) {

@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -56,6 +57,8 @@ class RefusalAdviceTest {
                     Iterator.class,
                     Stream.class,
                     Collection.class,
+                    List.class,
+                    Map.Entry.class,
                     IntStream.class,
                     Optional.class,
                     Objects.class)

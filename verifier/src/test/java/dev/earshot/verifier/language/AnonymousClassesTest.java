@@ -12,7 +12,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Classes without a name, an author's or those behind a loop, are refused at the author's line. */
+/** Classes without a name are refused at the author's line, but those behind a loop are not. */
 class AnonymousClassesTest {
     abstract static class Plain extends Listening<Boolean> {
         @Override
@@ -59,10 +59,8 @@ class AnonymousClassesTest {
     }
 
     @Test
-    void going_through_processes_is_refused_where_the_author_does_it() {
-        assertThat(refusals(LoopsOverProcesses::new))
-                .containsPattern("AnonymousClassesTest.java:\\d+: error: PidSet.iterator: going through processes");
-        assertThat(refusals(ListsAMap::new))
-                .containsPattern("AnonymousClassesTest.java:\\d+: error: PidMap.values: going through processes");
+    void going_through_processes_is_read() {
+        assertThat(refusals(LoopsOverProcesses::new)).isEqualTo("[]");
+        assertThat(refusals(ListsAMap::new)).isEqualTo("[]");
     }
 }

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
-/** Random protocols whose update is made of loops and streams. */
+/** Random protocols whose update is made of loops, streams and collections. */
 final class FoldSource {
     private static final String TEMPLATE = """
     import dev.earshot.specs.*; import java.util.*; import java.util.stream.*;
     public final class NAME extends RoundProcess<Integer, Integer> {
         record M(int v, int t, boolean c) {}
-        int x; int t; int k; boolean c; Integer z; PidSet g = PidSet.empty();
+        int x; int t; int k; boolean c; Integer z; PidSet g = PidSet.empty(); FIELDS
         protected void init(Integer input) { x = input; c = input > 0; }
         protected List<Round<?>> rounds() { return List.of(new Step()); }
         protected Optional<Integer> output() { return Optional.empty(); }
@@ -40,7 +40,56 @@ final class FoldSource {
                     "out.broadcast(new M(x, t, c));",
                     "out.broadcast(new M(x, t, c));",
                     "for (Pid q : PidSet.all(n())) if (!g.contains(q)) out.send(q, new M(x, t, q == id()));"),
-            rule("UPDATE", "LOOP", "LOOP", "QUERY", "LOOP QUERY"),
+            rule(
+                    "UPDATE",
+                    "LOOP",
+                    "LOOP",
+                    "QUERY",
+                    "LOOP QUERY",
+                    "LOCALS FILL USE",
+                    "LOCALS FILL EDIT USE",
+                    "LOCALS EDIT FILL USE"),
+            rule(
+                    "LOCALS",
+                    "Set<Integer> s = new KIND<>(); Map<Integer, Integer> h = new TABLE<>(); List<Integer> l = new ArrayList<>(); int[] a = new int[2];"),
+            rule("KIND", "HashSet", "TreeSet"),
+            rule("TABLE", "HashMap", "TreeMap", "LinkedHashMap"),
+            rule(
+                    "FILL",
+                    "for (M m : in) { ENTER }",
+                    "for (M m : in) if (TEST) { ENTER }",
+                    "ELEMENTS.forEach(m -> { ENTER });"),
+            rule(
+                    "ENTER",
+                    "s.add(KEY); PUT l.add(KEY); a[m.c() ? 1 : 0] = KEY;",
+                    "if (s.add(KEY)) { PUT } a[0] = Math.max(a[0], KEY);",
+                    "PUT if (m.c()) s.add(KEY); else l.add(KEY);"),
+            rule(
+                    "PUT",
+                    "h.merge(KEY, 1, Integer::sum);",
+                    "h.put(KEY, KEY);",
+                    "h.putIfAbsent(m.t(), m.v());",
+                    "h.merge(m.t(), m.v(), Math::EXTREME);"),
+            rule(
+                    "EDIT",
+                    "s.add(x); h.put(t, 1); l.add(t);",
+                    "s.remove(x); h.remove(t);",
+                    "if (c) { s.clear(); h.clear(); l.clear(); }",
+                    "s.addAll(h.keySet());",
+                    "s.removeIf(v -> v ORDER t); h.put(phase(), 1);",
+                    "s.retainAll(l);"),
+            rule(
+                    "USE",
+                    "if (!ALL.isEmpty()) c = !c;",
+                    "x = ALL.stream().EXTREME(Integer::compare).orElse(x);",
+                    "c = ALL.contains(t);",
+                    "c = s.size() ORDER 2;",
+                    "for (int v : ALL) if (v ORDER x) { x = v; break; }",
+                    "for (var e : h.entrySet()) if (e.getValue() ORDER t) { t = e.getValue(); x = e.getKey(); }",
+                    "x = h.getOrDefault(t, a[1]);",
+                    "c = s.equals(h.keySet());",
+                    "if (l.size() > 1) x = l.get(1);"),
+            rule("ALL", "s", "h.keySet()", "h.values()", "l"),
             rule(
                     "LOOP",
                     "for (M m : in) { BODY EXIT }",
@@ -92,7 +141,7 @@ final class FoldSource {
                     "Comparator.comparingInt(M::v)",
                     "Comparator.comparing(M::c).reversed()",
                     "Comparator.comparing(M::t).thenComparing(M::v)",
-                    "(a, b) -> Integer.compare(b.t(), a.t())"),
+                    "(u, w) -> Integer.compare(w.t(), u.t())"),
             rule(
                     "TEST",
                     "m.c()",
@@ -111,12 +160,12 @@ final class FoldSource {
 
     static Subject subject(long seed) {
         String name = "Folds" + seed;
-        return new Subject(
-                seed,
-                name,
-                expand(TEMPLATE.replace("NAME", name), new SplittableRandom(seed)),
-                List.of(),
-                Optional.empty());
+        SplittableRandom random = new SplittableRandom(seed);
+        boolean stores = random.nextInt(4) == 0;
+        String text = TEMPLATE.replace("NAME", name)
+                .replace("FIELDS", stores ? "LOCALS" : "")
+                .replace("UPDATE", stores ? "FILL EDIT USE" : "UPDATE");
+        return new Subject(seed, name, expand(text, random), List.of(), Optional.empty());
     }
 
     private static Map.Entry<String, List<String>> rule(String name, String... alternatives) {

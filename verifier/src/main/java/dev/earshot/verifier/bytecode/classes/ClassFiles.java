@@ -11,11 +11,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -244,6 +252,21 @@ public final class ClassFiles {
                 && Objects.equals(
                         type.getProtectionDomain().getCodeSource(),
                         RoundProcess.class.getProtectionDomain().getCodeSource());
+    }
+
+    /** Whether it is one of the mutable collections that the reader knows. */
+    public static boolean isCollection(Class<?> type) {
+        return List.of(
+                        ArrayList.class,
+                        LinkedList.class,
+                        HashSet.class,
+                        LinkedHashSet.class,
+                        TreeSet.class,
+                        HashMap.class,
+                        LinkedHashMap.class,
+                        TreeMap.class,
+                        EnumMap.class)
+                .contains(type);
     }
 
     /** Whether the reader reads the class in place of one of the JDK. */

@@ -288,6 +288,10 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
                         .toList();
             }
         }
+        return alternatives();
+    }
+
+    private List<Domain> alternatives() {
         for (Term conjunct : Subterms.operands(Operator.AND, member)) {
             if (variables.stream()
                     .anyMatch(each -> each.sort() != Sort.PID && conjunct.free().contains(each))) {
@@ -300,7 +304,13 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
         return List.of();
     }
 
-    private static List<Term> cases(Term formula) {
+    private List<Term> cases(Term formula) {
+        if (formula instanceof Bind bind && bind.is(Binder.EXISTS)) {
+            Domain inner = with(bind.body());
+            return inner.alternatives().stream()
+                    .map(each -> Terms.exists(bind.variables(), each.member))
+                    .toList();
+        }
         return formula instanceof Apply choice && choice.is(Operator.ITE)
                 ? List.of(
                         Terms.and(choice.argument(0), choice.argument(1)),

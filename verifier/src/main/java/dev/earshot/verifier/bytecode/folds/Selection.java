@@ -56,7 +56,9 @@ record Selection(Term eligible, Map<Recurrence, Term> alone, Ranking preference)
         Map<Recurrence, Term> first = next(initial);
         Term facts = domain.facts(first.values());
         Term competes = Terms.and(facts, eligible);
-        Map<Recurrence, Term> alone = map(first, term -> observable(Validity.simplified(competes, term)));
+        Map<Recurrence, Term> exact = map(first, term -> Validity.simplified(competes, term));
+        Map<Recurrence, Term> shorter = map(exact, Selection::observable);
+        Map<Recurrence, Term> alone = Validity.follows(competes, same(shorter, exact)) ? shorter : exact;
         Domain.Restated earlier = domain.another();
         Map<Recurrence, Term> held = map(alone, earlier::of);
         Map<Recurrence, Term> second = next(held);

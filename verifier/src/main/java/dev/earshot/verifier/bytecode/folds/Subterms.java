@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.folds;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
@@ -122,6 +123,26 @@ public final class Subterms {
             }
         }
         return null;
+    }
+
+    /** Uses that positions lie in 0..n-1 and name their processes. */
+    public static Term withPositions(Term term) {
+        return Rewriting.rewrite(term, part -> {
+            if (part instanceof Apply apply) {
+                for (Term argument : apply.arguments()) {
+                    if (argument instanceof Apply position && position.is(Function.POSITION)) {
+                        List<Term> facts = List.of(Terms.le(Terms.integer(0), position), Terms.lt(position, Terms.n()));
+                        if (apply.is(Function.IN_TURN)) {
+                            return position.argument(0);
+                        }
+                        if (part.sort() == Sort.BOOL && (facts.contains(part) || facts.contains(Terms.not(part)))) {
+                            return Literal.of(facts.contains(part));
+                        }
+                    }
+                }
+            }
+            return part;
+        });
     }
 
     /** The substitution of the values for the variables, in order. */

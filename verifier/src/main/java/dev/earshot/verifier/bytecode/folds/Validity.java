@@ -6,11 +6,13 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Shape;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -23,7 +25,9 @@ import java.util.Set;
  * binders are unknowns. Every sort is treated as the integers, into which any finite part of it can be embedded.
  */
 public final class Validity {
-    private static final int MOST_SPLITS = 6_000;
+    private static final int MOST_WORK = 400_000;
+    private static final int SMALL = 80;
+    private static final int MOST_OPENED = 5;
     private static final int MOST_ROWS = 200;
     private static final Term ONE = Terms.integer(1);
 
@@ -57,14 +61,18 @@ public final class Validity {
 
     private final Map<List<Object>, Var> boundNames = new HashMap<>();
     private final Map<Term, Term> canonical = new HashMap<>();
+    private final Map<Term, Integer> heights = new HashMap<>();
     private int splits;
+
+    /** Choices up to this height are unknowns, and not split. */
+    private int opaque;
 
     private Validity() {}
 
     /** Whether the premise is found to imply the conclusion. False says nothing. */
     public static boolean follows(Term premise, Term conclusion) {
         try {
-            return new Validity().refutes(Terms.and(premise, Terms.not(conclusion)), List.of(), List.of());
+            return new Validity().refutes(Terms.and(premise, Terms.not(conclusion)));
         } catch (ArithmeticException tooLarge) {
             return false;
         }
@@ -98,6 +106,39 @@ public final class Validity {
         return result;
     }
 
+    /** What a fold compares may be made of many choices that do not matter, so the outer ones are tried alone first. */
+    private boolean refutes(Term formula) {
+        int[] size = {0};
+        Rewriting.visit(formula, part -> size[0]++);
+        for (int opened = 0; ; opened++) {
+            opaque = size[0] < SMALL || opened > MOST_OPENED ? 0 : Math.max(0, height(formula) - opened);
+            splits = MOST_WORK / size[0];
+            if (refutes(formula, List.of(), List.of())) {
+                return true;
+            }
+            if (opaque == 0) {
+                return false;
+            }
+        }
+    }
+
+    /** How deeply choices between values are nested in it. */
+    private int height(Term term) {
+        Integer known = heights.get(term);
+        if (known == null) {
+            List<Term> parts = term instanceof Apply apply
+                    ? apply.arguments()
+                    : term instanceof Bind bind ? List.of(bind.body()) : List.of();
+            known = parts.stream().mapToInt(this::height).max().orElse(0) + (isChoice(term) ? 1 : 0);
+            heights.put(term, known);
+        }
+        return known;
+    }
+
+    private static boolean isChoice(Term term) {
+        return term.sort() != Sort.BOOL && Subterms.is(Operator.ITE, term);
+    }
+
     private boolean refutes(Term formula, List<Row> rows, List<Row> nonZero) {
         if (formula.equals(Literal.FALSE)
                 || isInfeasible(rows)
@@ -106,7 +147,7 @@ public final class Validity {
                                 && isInfeasible(with(rows, row.times(-1).strict())))) {
             return true;
         }
-        if (formula.equals(Literal.TRUE) || splits++ > MOST_SPLITS) {
+        if (formula.equals(Literal.TRUE) || splits-- <= 0) {
             return false;
         }
         Term atom = next(formula);
@@ -124,7 +165,7 @@ public final class Validity {
     }
 
     /** An atom without a condition in it; a conjunct if possible, since one of its cases ends at once. */
-    private static Term next(Term formula) {
+    private Term next(Term formula) {
         List<Term> conjuncts = Subterms.operands(Operator.AND, formula);
         for (Term conjunct : conjuncts) {
             Term atom = Subterms.operands(Operator.NOT, conjunct).get(0);
@@ -135,7 +176,14 @@ public final class Validity {
         return innermost(conjuncts.get(conjuncts.size() - 1));
     }
 
-    private static Term innermost(Term formula) {
+    private Term innermost(Term formula) {
+        if (opaque > 0 && Subterms.isAtom(formula)) {
+            List<Term> open = Subterms.find(formula, part -> isChoice(part) && height(part) > opaque);
+            return open.stream()
+                    .min(Comparator.comparingInt(this::height))
+                    .map(choice -> innermost(((Apply) choice).argument(0)))
+                    .orElse(formula);
+        }
         List<Term> inside = Subterms.find(formula, part -> !part.equals(formula) && Subterms.isAtom(part));
         return inside.isEmpty() ? formula : innermost(inside.get(0));
     }

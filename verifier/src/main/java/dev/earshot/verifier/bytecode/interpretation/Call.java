@@ -2,16 +2,19 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Path;
+import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
+import dev.earshot.verifier.transition.Definedness;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +38,12 @@ public record Call(
         return arguments.get(index);
     }
 
-    Call with(List<Val> changed) {
+    /** The same call under another name. */
+    public Call named(String other) {
+        return new Call(machine, other, descriptor, arguments, heap, path, site);
+    }
+
+    public Call with(List<Val> changed) {
         return new Call(machine, name, descriptor, changed, heap, path, site);
     }
 
@@ -56,6 +64,14 @@ public record Call(
         }
     }
 
+    /** An obligation without which the code may go on, but in a way that the logic does not describe. */
+    public void requireModelled(Term holds, String what) {
+        machine.target.require(Definedness.Kind.MODELLED, holds, what, path, site, false);
+        if (holds == Literal.FALSE) {
+            throw new Machine.NeverReturns();
+        }
+    }
+
     /** An argument that must not be null. */
     public Val nonNull(int index) {
         return machine.dereference(argument(index), name, this);
@@ -67,7 +83,7 @@ public record Call(
     }
 
     public Datum datum(Val value) {
-        if (value instanceof Val.Data data) {
+        if (machine.iteration.snapshot(this, value) instanceof Val.Data data) {
             return data.datum();
         }
         throw new Unreadable(name + " is used on " + Describe.kind(value) + ", of which nothing is known", name);
@@ -103,10 +119,12 @@ public record Call(
             return null;
         }
         if (!own.equals(heap)) {
-            throw new Unreadable(
-                    "code that " + name
-                            + " runs in some cases only changes the state; compute a value first, then write",
-                    name);
+            StackFrame taken = new StackFrame(0, own);
+            StackFrame skipped = new StackFrame(0, heap);
+            heap.putAll(StackFrame.choose(
+                            List.of(taken, skipped),
+                            slot -> Conditionals.join(guard, slot.apply(taken), slot.apply(skipped)))
+                    .heap);
         }
         return result == null ? Val.Poison.WORD : result;
     }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Casts and {@code instanceof}. */
-final class Casts {
+public final class Casts {
     /** The library's classes whose objects are known by their order only. */
     static final List<Class<?>> VALUES = List.of(String.class);
 
@@ -63,13 +63,28 @@ final class Casts {
         if (value == Val.Given.OUTBOX) {
             return Outbox.class;
         }
+        if (value instanceof Val.Cell cell) {
+            return cell.type();
+        }
+        if (value instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed) {
+            return keyed.origin().type();
+        }
+        if (value instanceof Val.Either either) {
+            Class<?> one = given(either.then());
+            Class<?> other = given(either.otherwise());
+            return one == null || other == null
+                    ? Object.class
+                    : Datum.Origin.of(one).or(Datum.Origin.of(other)).type();
+        }
         if (value instanceof Val.Global) {
             return Global.class;
         }
         if (value instanceof Val.Order) {
             return Comparator.class;
         }
-        return value instanceof Val.Opaque opaque ? opaque.type() : value instanceof Val.Sequence ? List.class : null;
+        return value instanceof Val.Opaque opaque
+                ? opaque.type()
+                : value instanceof Val.Sequence || value instanceof Val.Slice ? List.class : null;
     }
 
     /** The class of the object, as far as it is known; null of a value of the algorithm's value type. */
@@ -86,7 +101,7 @@ final class Casts {
         if (value instanceof Val.Mailbox) {
             return Mailbox.class;
         }
-        if (!(value instanceof Val.Data data)) {
+        if (!(value instanceof Val.Data data) || data.datum() instanceof Datum.Keyed) {
             return given(value);
         }
         if (data.datum() instanceof Datum.Atom atom) {
@@ -114,14 +129,12 @@ final class Casts {
 
     /** The value as an instance of the class; that it is one is an obligation, where it is not clear. */
     static Val cast(Step step, Val value, String internalName) {
-        if (internalName.startsWith("[")) {
-            throw new Unreadable(Instructions.ARRAYS);
-        }
+
         Class<?> type = ClassFiles.load(internalName, step.activation().code.owner());
         return cast(step.call("a cast", "", List.of(value)), value, type);
     }
 
-    static Val cast(Call call, Val value, Class<?> type) {
+    public static Val cast(Call call, Val value, Class<?> type) {
         if (type == Object.class || value instanceof Val.Poison || value instanceof Val.Clash) {
             return value;
         }

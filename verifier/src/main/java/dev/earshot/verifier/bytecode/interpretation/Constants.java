@@ -3,8 +3,10 @@ package dev.earshot.verifier.bytecode.interpretation;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
@@ -19,13 +21,22 @@ import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Converts live objects, the constants of the algorithm, to values. */
 public final class Constants {
+    private static final int MOST_ELEMENTS = 256;
+
     private final Machine machine;
+
+    /** The mutable objects that the constructor has left in fields. */
+    private final Map<Object, Field> owners = new IdentityHashMap<>();
 
     Constants(Machine machine) {
         this.machine = machine;
@@ -51,6 +62,47 @@ public final class Constants {
                             + " dev.earshot.verifier",
                     field.getName());
         }
+    }
+
+    /** What a field of the state holds, where a collection or array belongs to the process. */
+    Val owned(Field field, Object process) {
+        Val value = read(field, process);
+        if (value instanceof Val.Live live
+                && (ClassFiles.isCollection(live.object().getClass())
+                        || live.object() instanceof EnumSet<?>
+                        || live.object().getClass().isArray())
+                && owners.computeIfAbsent(live.object(), it -> field).equals(field)) {
+            Datum content = keyed(
+                    live.object(),
+                    live.object() instanceof EnumSet<?>
+                            ? EnumSet.class
+                            : live.object().getClass(),
+                    Set.of());
+            return content == null ? value : new Val.Data(content);
+        }
+        return value;
+    }
+
+    /** A collection or array as data; null if it is too large, or holds what is none. */
+    Datum keyed(Object object, Class<?> type, Set<Object> sharers) {
+        Datum.Keyed keyed = Keys.empty(type);
+        Object[] parts = Parts.of(object);
+        try {
+            for (int i = 0; i < parts.length; i++) {
+                Datum part = parts[i] == null && type.isArray() ? Datum.Maybe.NULL : datum(parts[i]);
+                Datum value = object instanceof Map<?, ?> ? datum(parts[++i]) : Keys.NOTHING;
+                if (part == null
+                        || value == null
+                        || parts.length > MOST_ELEMENTS
+                        || !keyed.origin().isIndexed() && !(part instanceof Datum.Atom)) {
+                    return null;
+                }
+                keyed = object instanceof Map<?, ?> ? Keys.put(keyed, part, value) : Keys.add(keyed, part);
+            }
+        } catch (Unreadable noData) {
+            return null;
+        }
+        return keyed.from(keyed.origin().sharedWith(sharers));
     }
 
     private static Class<?> width(Class<?> type) {
@@ -105,6 +157,12 @@ public final class Constants {
         }
         if (object instanceof Float || object instanceof Double) {
             throw Instructions.floating();
+        }
+        if ((object instanceof List<?> || object instanceof Set<?> || object instanceof Map<?, ?>)
+                && object.getClass()
+                        .getName()
+                        .matches("java\\.util\\.(ImmutableCollections\\$|Collections\\$(Empty|Singleton)).*")) {
+            return keyed(object, Datum.Origin.of(object.getClass()).family(), Set.of(Datum.Origin.FOREIGN));
         }
         return object instanceof Record record ? product(record) : null;
     }

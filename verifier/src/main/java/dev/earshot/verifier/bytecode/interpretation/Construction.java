@@ -30,12 +30,13 @@ final class Construction {
                     "an anonymous class; only records are made in rounds and claims: write a lambda or a record",
                     "new");
         }
-        if (!type.isRecord()) {
+        if (!type.isRecord() && !ClassFiles.isCollection(type)) {
             throw new Unreadable(
-                    "new " + type.getSimpleName() + "; only records are made in rounds and claims: "
+                    "new " + type.getSimpleName()
+                            + "; only records, arrays, lists, sets and maps are made in rounds and claims: "
                             + (Random.class.isAssignableFrom(type)
                                     ? "for randomness use coin() or in.commonCoin()"
-                                    : "make it a record, or a field of the process"),
+                                    : "use one of those"),
                     type.getSimpleName());
         }
         return new Val.Allocated(step.machine().number(), type);
@@ -52,7 +53,7 @@ final class Construction {
         Val object = arguments.get(0);
         boolean chained = step.activation().constructs(object);
         if (object instanceof Val.Allocated allocated && owner == allocated.type() && !chained) {
-            step.frame().replace(allocated, constructed(call, allocated));
+            step.frame().replace(allocated, step.compute(1, List.of(), () -> constructed(call, allocated)));
             return Val.Poison.WORD;
         }
         if (chained) {
@@ -64,6 +65,14 @@ final class Construction {
 
     /** Runs the constructor of a record and gives the record. */
     static Val constructed(Call call, Val.Allocated allocated) {
+        if (!allocated.type().isRecord()) {
+            return call.machine()
+                    .iteration
+                    .construct(
+                            call.with(
+                                    call.arguments().subList(1, call.arguments().size())),
+                            allocated.type());
+        }
         RecordComponent[] declared = allocated.type().getRecordComponents();
         for (RecordComponent component : declared) {
             call.heap().put(place(allocated, component), zero(component.getType()));
@@ -72,7 +81,7 @@ final class Construction {
         List<Datum> components = new ArrayList<>();
         boolean poisoned = false;
         for (RecordComponent component : declared) {
-            Val value = call.heap().remove(place(allocated, component));
+            Val value = call.machine().iteration.snapshot(call, call.heap().remove(place(allocated, component)));
             poisoned |= value instanceof Val.Poison;
             components.add(poisoned ? null : data(value, component.getName(), allocated.type()));
         }

@@ -160,15 +160,18 @@ public final class Equality {
         requireBuiltIn(call, datum, "count what tells them apart, as in " + call.name() + "(p -> p.value.key())");
     }
 
-    private static void requireBuiltIn(Call call, Datum datum, String advice) {
+    public static void requireBuiltIn(Call call, Datum datum, String advice) {
         if (datum instanceof Datum.Maybe maybe) {
             requireBuiltIn(call, maybe.content(), advice);
+        } else if (datum instanceof Datum.Keyed keyed) {
+            requireBuiltIn(call, keyed.value(), advice);
         } else if (datum instanceof Datum.Table table) {
             requireBuiltIn(call, table.content(), advice);
         } else if (datum instanceof Datum.Choice choice) {
             choice.cases().forEach(each -> requireBuiltIn(call, each.content(), advice));
         } else if (datum instanceof Datum.Product product) {
-            if (isWritten(call.machine(), call.machine().files.selected(product.type(), "equals", EQUALS))) {
+            if (product.type().isRecord()
+                    && isWritten(call.machine(), call.machine().files.selected(product.type(), "equals", EQUALS))) {
                 String name = product.type().getSimpleName();
                 throw new Unreadable(
                         call.name() + " of values of " + name + ", which has an equals of its own; " + advice,

@@ -15,11 +15,14 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 
 /** Reading and writing fields. */
@@ -86,7 +89,33 @@ final class Fields {
         if (value instanceof Val.Live && ClassFiles.isOfJdk(field.getDeclaringClass())) {
             throw Suggestions.unknown(field.getDeclaringClass(), instruction.name);
         }
+        if (value instanceof Val.Live live && field.getType().isArray() && isOnlyRead(step, field)) {
+            Datum array = step.machine()
+                    .constants
+                    .keyed(live.object(), live.object().getClass(), Set.of(Datum.Origin.FOREIGN));
+            return array == null ? value : new Val.Data(array);
+        }
         return value;
+    }
+
+    /** Whether the array is not public, and no other method of its nest both names it and writes to an array. */
+    private static boolean isOnlyRead(Step step, Field field) {
+        for (Class<?> member : field.getDeclaringClass().getNestMembers()) {
+            for (Method method : member.getDeclaredMethods()) {
+                ClassFiles.Code code = step.machine().files.code(method);
+                List<AbstractInsnNode> all = List.of(code.method().instructions.toArray());
+                if (!step.site().isIn(code)
+                        && all.stream()
+                                .anyMatch(each ->
+                                        each instanceof FieldInsnNode named && named.name.equals(field.getName()))
+                        && all.stream()
+                                .anyMatch(each ->
+                                        each.getOpcode() >= Opcodes.IASTORE && each.getOpcode() <= Opcodes.SASTORE)) {
+                    return false;
+                }
+            }
+        }
+        return !Modifier.isPublic(field.getModifiers());
     }
 
     private static Val read(Step step, Val object, FieldInsnNode instruction) {

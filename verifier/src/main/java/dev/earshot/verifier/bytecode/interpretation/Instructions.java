@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import dev.earshot.specs.Pid;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Describe;
@@ -10,10 +9,8 @@ import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Stacks;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
-import dev.earshot.verifier.transition.Datum;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
@@ -33,7 +30,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 public final class Instructions {
     private static final String FLOATING = "floating-point arithmetic; compare integers instead, as in 3 * k > 2 * n";
     private static final String BITS = "bit arithmetic; what is decided for every n is linear: sums and comparisons";
-    static final String ARRAYS = "an array; keep the state in fields, and messages in the mailbox";
+    static final String ARRAYS = "an array of several dimensions; use a Map, or an array of records";
 
     private Instructions() {}
 
@@ -60,6 +57,19 @@ public final class Instructions {
             constant(step, constant.cst);
         } else if (instruction instanceof IntInsnNode operand && opcode != Opcodes.NEWARRAY) {
             frame.push(Val.integer(operand.operand));
+        } else if (instruction instanceof IntInsnNode operand) {
+            array(
+                    step,
+                    List.<Class<?>>of(
+                                    boolean.class,
+                                    char.class,
+                                    float.class,
+                                    double.class,
+                                    byte.class,
+                                    short.class,
+                                    int.class,
+                                    long.class)
+                            .get(operand.operand - Opcodes.T_BOOLEAN));
         } else if (instruction instanceof IincInsnNode increment) {
             increment(step, increment);
         } else if (instruction instanceof TypeInsnNode type) {
@@ -111,18 +121,25 @@ public final class Instructions {
                 Val value = frame.pop();
                 step.push(1, List.of(value), () -> Val.bool(Casts.isInstance(step, value, instruction.desc)));
             }
-            default -> {
-                Val length = frame.pop();
-                step.push(1, List.of(length), () -> {
-                    if (instruction.desc.equals(Type.getInternalName(Pid.class))
-                            && Numbers.asInt(length) instanceof Literal known
-                            && known.value() >= 0) {
-                        return new Val.Processes(step.machine().number(), known.value(), List.of());
-                    }
-                    throw new Unreadable(ARRAYS, "new");
-                });
-            }
+            default ->
+                array(
+                        step,
+                        ClassFiles.load(instruction.desc, step.activation().code.owner()));
         }
+    }
+
+    private static void array(Step step, Class<?> component) {
+        List<Val> length = step.frame().pop(1);
+        step.push(
+                1,
+                length,
+                () -> step.machine().iteration.construct(step.call("new", "", length), component.arrayType()));
+    }
+
+    private static Val access(Step step, List<Val> operands) {
+        return operands.get(0) instanceof Val.SwitchTable && operands.size() == 2
+                ? Switches.element(operands.get(0), operands.get(1))
+                : step.machine().iteration.access(step.call("[", "", operands));
     }
 
     private static void simple(Step step, int opcode) {
@@ -251,20 +268,13 @@ public final class Instructions {
         if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
             List<Val> operands = frame.pop(2);
             int size = opcode == Opcodes.LALOAD || opcode == Opcodes.DALOAD ? 2 : 1;
-            step.push(size, operands, () -> Switches.element(operands.get(0), operands.get(1)));
+            step.push(size, operands, () -> access(step, operands));
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE) {
             List<Val> operands = frame.pop(3);
-            step.compute(1, operands, () -> {
-                if (operands.get(0) instanceof Val.Processes array
-                        && array.first().size() < array.length()
-                        && isPid(operands.get(2))
-                        && Numbers.asInt(operands.get(1))
-                                == Terms.integer(array.first().size())) {
-                    frame.replace(array, array.with(operands.get(2)));
-                    return Val.Poison.WORD;
-                }
-                throw new Unreadable(ARRAYS);
-            });
+            step.compute(1, operands, () -> access(step, operands));
+        } else if (opcode == Opcodes.ARRAYLENGTH) {
+            List<Val> operands = frame.pop(1);
+            step.push(1, operands, () -> access(step, operands));
         } else if (opcode == Opcodes.MONITORENTER || opcode == Opcodes.MONITOREXIT) {
             List<Val> operands = frame.pop(1);
             if (opcode == Opcodes.MONITORENTER) {
@@ -296,17 +306,9 @@ public final class Instructions {
                 || opcode == Opcodes.F2D
                 || opcode == Opcodes.F2L
                 || opcode == Opcodes.D2L;
-        boolean array = opcode == Opcodes.ARRAYLENGTH || opcode == Opcodes.NEWARRAY || opcode == Opcodes.MULTIANEWARRAY;
+        boolean array = opcode == Opcodes.MULTIANEWARRAY;
         step.push(wide ? 2 : 1, operands, () -> {
             throw array ? new Unreadable(ARRAYS) : floating();
         });
-    }
-
-    /** Whether an array of processes can hold the value; null is one of its values. */
-    private static boolean isPid(Val value) {
-        return value.equals(Val.Data.NULL)
-                || value instanceof Val.Data data
-                        && Datum.target(data.datum()) instanceof Datum.Atom atom
-                        && atom.term().sort() == Sort.PID;
     }
 }

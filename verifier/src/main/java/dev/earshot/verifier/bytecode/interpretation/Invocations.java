@@ -35,6 +35,10 @@ final class Invocations {
         Type result = Type.getReturnType(instruction.desc);
         if (instruction.name.equals("<init>")) {
             step.compute(1, arguments, () -> Construction.construct(step, instruction, arguments));
+            if (arguments.get(0) instanceof Val.Allocated made && !made.type().isRecord()) {
+                // it is still there after an error in an argument
+                frame.replace(made, Val.Poison.WORD);
+            }
             return;
         }
         if (arguments.contains(Val.Poison.WORD) && arguments.get(0) == Val.Given.OUTBOX) {
@@ -52,6 +56,9 @@ final class Invocations {
         Call call = step.call(instruction.name, instruction.desc, arguments);
         Class<?> caller = step.activation().code.owner();
         Class<?> owner = ClassFiles.load(instruction.owner, caller);
+        if (owner.isArray() && instruction.name.equals("clone")) {
+            return step.machine().iteration.access(call);
+        }
         Val result = switch (instruction.getOpcode()) {
             case Opcodes.INVOKESTATIC -> ofClass(call, owner);
             case Opcodes.INVOKESPECIAL -> special(call, caller, owner);

@@ -6,9 +6,11 @@ import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.lang.reflect.Field;
@@ -18,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Derives the layouts of fields from their types. */
 final class Layouts {
@@ -53,6 +56,8 @@ final class Layouts {
     private final Set<Class<?>> process = new HashSet<>();
     /** How many parts of the value at hand are laid out. */
     private int parts;
+
+    boolean hasCollections;
 
     /** Whether all that arrives was once sent. A liar could send a map of another length, which no layout holds. */
     private final boolean isLate;
@@ -137,12 +142,14 @@ final class Layouts {
                 Layout content = of(unused(name + ".value"), place.parts().get(0), true, owner);
                 yield new Layout.Maybe(owner.function(unused(name + ".present"), Sort.BOOL), content, true);
             }
+            case SET, MAP, LIST, ARRAY -> keyed(name, place, owner);
             case RECORD -> product(name, place, owner);
             case SEALED -> choice(name, place, owner);
             case FLOAT, DOUBLE -> throw Instructions.floating();
-            case CHAR, VOID, OPTIONAL_NUMBER, SET, COLLECTION, ARRAY, OBJECT, LIST, MAP, OTHER ->
-                throw new Unreadable("type " + type.raw().getTypeName() + place.where()
-                        + " cannot be kept in a proof; use numbers, enums, records, Optional, Pid or a type variable");
+            case CHAR, VOID, OPTIONAL_NUMBER, COLLECTION, OBJECT, OTHER ->
+                throw new Unreadable(
+                        "type " + type.raw().getTypeName() + place.where()
+                                + " cannot be kept in a proof; use numbers, enums, records, lists, sets, maps, Optional, Pid or a type variable");
         };
     }
 
@@ -182,6 +189,55 @@ final class Layouts {
         }
         return new Layout.Table(
                 of(name, place.parts().get(0), true, owner == Owner.STATE ? Owner.ENTRY : Owner.MESSAGE_ENTRY));
+    }
+
+    private Layout keyed(String name, Place place, Owner owner) {
+        Datum.Origin origin = Datum.Origin.of(place.type().raw());
+        if (owner == Owner.MESSAGE
+                || owner == Owner.MESSAGE_ENTRY
+                || origin.mayCompare() && owner.role() != Role.STATE) {
+            throw new Unreadable("a " + origin.type().getSimpleName() + " in "
+                    + (owner == Owner.INPUT ? "an input" : "a message that may be altered") + place.where()
+                    + "; use records, Slots or PidSet there");
+        }
+        hasCollections = true;
+        Owner none = new Owner(List.of(), Role.ENVIRONMENT);
+        Layout key = origin.isIndexed()
+                ? new Layout.Plain(none.function("index", Sort.INT), Integer.class)
+                : of(unused(name + ".key"), place.parts().get(0), true, none);
+        if (!isFlat(key)) {
+            throw new Unreadable("a stored set or map with keys of "
+                    + place.parts().get(0).type().raw().getSimpleName()
+                    + "; use numbers, enums, values, Pid or records of these");
+        }
+        Owner entry = new Owner(
+                Stream.concat(owner.at().stream(), key.functions().stream().map(Function::result))
+                        .toList(),
+                owner.role());
+        Function extent = origin.isIndexed()
+                ? owner.function(name + Layout.Keyed.LENGTH, Sort.INT)
+                : entry.function(unused(name + ".has"), Sort.BOOL);
+        if (origin.family() == Set.class) {
+            return new Layout.Keyed(origin.type(), key, extent, Optional.empty(), Optional.empty());
+        }
+        Place element = place.parts().get(place.parts().size() - 1);
+        boolean isSet = !origin.type().isArray() || element.type().raw().isPrimitive() || owner.role() != Role.STATE;
+        Layout content = of(unused(name + ".at"), element, isSet, entry);
+        return new Layout.Keyed(
+                origin.type(),
+                key,
+                extent,
+                Optional.of(
+                        content instanceof Layout.Plain plain
+                                ? new Layout.Plain(plain.function(), Convert.box(plain.type()))
+                                : content),
+                Optional.empty());
+    }
+
+    private static boolean isFlat(Layout key) {
+        return key instanceof Layout.Plain
+                || key instanceof Layout.Product product
+                        && product.components().stream().allMatch(Layouts::isFlat);
     }
 
     private Layout product(String name, Place place, Owner owner) {

@@ -26,13 +26,22 @@ import org.objectweb.asm.tree.VarInsnNode;
  * of a loop usually ends with its test, which decides whether it goes on.
  */
 public final class Loop {
-    /** Gives loops and the library's iterating methods their meaning. */
+    /** Gives loops, streams, collections and arrays their meaning. */
     public interface Iteration {
         /** The ways out of the loop. */
         Map<FlowNode, Way> read(Loop loop);
 
         /** The meaning of the call, if it iterates or is made on the result of an iteration. */
         Optional<Meaning> meaning(Call call, Method named);
+
+        /** A new collection or array, of the arguments of its constructor. */
+        Val construct(Call call, Class<?> type);
+
+        /** Of an array, the length; with an index, the element; with a value too, an assignment. */
+        Val access(Call call);
+
+        /** A collection as a value, which it may not change afterwards; anything else as it is. */
+        Val snapshot(Call call, Val value);
     }
 
     /** The key of a local variable in a state; the stack counts down from -1. */

@@ -11,6 +11,7 @@ import dev.earshot.verifier.bytecode.values.Gathering;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What an algorithm is made of: state variables, parameters, constants, and a live process. */
 public final class Model {
@@ -164,7 +166,7 @@ public final class Model {
     /** The state as the constructor left it in the sample. */
     public Map<Object, Val> constructed() {
         Map<Object, Val> heap = new LinkedHashMap<>();
-        variables.keySet().forEach(field -> heap.put(field, constants.read(field, sample)));
+        variables.keySet().forEach(field -> heap.put(field, constants.owned(field, sample)));
         return heap;
     }
 
@@ -250,12 +252,48 @@ public final class Model {
             }
             return Val.of(term, type == long.class ? long.class : int.class);
         }
-        if (!(value instanceof Val.Data)) {
+        if (!(value instanceof Val.Data || value instanceof Val.Sequence || value.isReference())) {
             throw new Unreadable(
                     "field " + field.getName() + " is given " + Describe.kind(value) + "; the state is made of data",
                     field.getName());
         }
         return value;
+    }
+
+    /** Whether some field may hold a collection or an array. */
+    public boolean hasCollections() {
+        return layouts.hasCollections;
+    }
+
+    /** An array to which {@code init} gives a length that depends on n alone must keep that length. */
+    public void fixLengths(Call end) {
+        variables.replaceAll((field, variable) -> {
+            Val value = end.heap().get(field);
+            if (field.getType().isArray()
+                    && variable.layout() instanceof Layout.Maybe reference
+                    && reference.content() instanceof Layout.Keyed array
+                    && value.target() instanceof Val.Data data
+                    && data.datum() instanceof Datum.Keyed given) {
+                array.length()
+                        .ifPresent(length -> end.machine()
+                                .target
+                                .require(
+                                        Definedness.Kind.MODELLED,
+                                        Terms.implies(value.isSet(), Terms.eq(length, given.extent())),
+                                        "the array " + field.getName() + " keeps its length",
+                                        end.path(),
+                                        end.site(),
+                                        false));
+                if (end.machine().target.kind == Target.Kind.INIT
+                        && given.extent().free().isEmpty()
+                        && Set.of(Function.N).containsAll(Rewriting.functions(given.extent()))) {
+                    Layout fixed = new Layout.Keyed(
+                            array.type(), array.key(), array.extent(), array.content(), Optional.of(given.extent()));
+                    return new StateVariable(variable.name(), new Layout.Maybe(reference.present(), fixed, false));
+                }
+            }
+            return variable;
+        });
     }
 
     /** The values of the state variables in the heap, in order; null if one is poison. */

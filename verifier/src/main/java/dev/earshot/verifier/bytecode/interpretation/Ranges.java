@@ -65,6 +65,8 @@ public final class Ranges {
             known.put(plain.function(), IntegerRange.ofType(plain.type()));
         } else if (layout instanceof Layout.Maybe maybe) {
             tell(maybe.content());
+        } else if (layout instanceof Layout.Keyed keyed) {
+            keyed.content().ifPresent(this::tell);
         } else if (layout instanceof Layout.Table table) {
             tell(table.content());
         } else if (layout instanceof Layout.Product product) {

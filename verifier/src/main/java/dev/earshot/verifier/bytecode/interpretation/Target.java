@@ -129,7 +129,7 @@ public final class Target {
         require(Definedness.Kind.IN_RANGE, holds, what, path, at, false);
     }
 
-    private void require(Definedness.Kind of, Term holds, String what, Path path, Site at, boolean exact) {
+    void require(Definedness.Kind of, Term holds, String what, Path path, Site at, boolean exact) {
         Term condition = asserting(path.imply(holds));
         if (condition == Literal.TRUE) {
             return;

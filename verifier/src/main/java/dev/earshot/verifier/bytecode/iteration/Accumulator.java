@@ -8,6 +8,7 @@ import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Substitutions;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,10 @@ final class Accumulator {
     final Val value;
 
     private final Call call;
+
+    /** The content of a cell; an array there cannot change its length. */
+    private final Datum whole;
+
     private final Map<Function, Recurrence> symbols = new LinkedHashMap<>();
 
     /** Whether it is an int that is only ever 0 or 1, which is how bytecode holds a truth value. */
@@ -46,6 +52,7 @@ final class Accumulator {
 
     private Accumulator(Call call, Object key, Datum sample) {
         this.call = call;
+        this.whole = key instanceof Val.Cell ? sample : Keys.NOTHING;
         this.isBit = key instanceof Loop.Local
                 && sample instanceof Datum.Atom atom
                 && atom.type() == int.class
@@ -120,10 +127,22 @@ final class Accumulator {
             Var key = table.key().renewed();
             return new Datum.Table(key, lift(table.content(), with(keys, List.of(key)), guard));
         }
-        if (datum instanceof Datum.Nothing) {
-            return datum;
+        if (datum instanceof Datum.Keyed keyed) {
+            Datum.Keyed apart = Keys.over(keyed, Keys.pattern(keyed.key(), Keys.NOTHING));
+            List<Var> entry = with(keys, apart.variables());
+            if (!keyed.origin().isIndexed()) {
+                Term has = symbol(Sort.BOOL, entry, guard);
+                return apart.with(has, lift(apart.value(), entry, Terms.and(guard, has)));
+            }
+            boolean isFixed = keyed.origin().type().isArray()
+                    && (datum.equals(whole)
+                            ? !keyed.extent().free().contains(IS_OLD)
+                            : Set.of(Function.N).containsAll(Rewriting.functions(keyed.extent()))
+                                    && keyed.extent().free().isEmpty());
+            return apart.with(
+                    isFixed ? keyed.extent() : symbol(Sort.INT, keys, guard), lift(apart.value(), entry, Literal.TRUE));
         }
-        throw new Unreadable("a loop changes " + Describe.kind(datum) + "; change it after the loop");
+        return datum;
     }
 
     private static List<Var> with(List<Var> keys, List<Var> more) {

@@ -3,39 +3,230 @@ package dev.earshot.verifier.bytecode.iteration;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
-import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.models.CollectionsModel;
+import dev.earshot.verifier.bytecode.models.MapModel;
+import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Run;
 import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
 
-/** The lists that loops and streams fill. */
+/** Makes collections, and hands their methods to the right kind. */
 final class Containers {
     private Containers() {}
 
-    static List<Run> runs(Call call, Val source) {
-        if (source instanceof Val.Sequence list) {
-            return list.runs();
+    /** A constructor; the arguments do not include the new object. */
+    static Val construct(Call call, Class<?> type) {
+        Type[] parameters = Type.getArgumentTypes(call.descriptor());
+        String taken = parameters.length == 0 ? "" : parameters[0].getClassName();
+        if (parameters.length > 1
+                || taken.equals(Comparator.class.getName())
+                || (type == EnumMap.class && taken.equals(Map.class.getName()))) {
+            throw new Unreadable(
+                    "this constructor of " + type.getSimpleName()
+                            + "; use a HashSet or HashMap without arguments, and sort where the order matters",
+                    "new");
         }
-        throw new Unreadable("an iteration over " + Describe.kind(source) + "; go through the mailbox or a PidSet");
+        if (taken.equals("int") && !Intervals.isNatural(Intervals.length(call.term(0, Sort.INT)))) {
+            call.require(Terms.le(Terms.integer(0), call.term(0, Sort.INT)), "the capacity is not negative");
+        }
+        return taken.startsWith("java.util.") ? copy(call, type, call.nonNull(0)) : empty(call, type);
     }
 
-    static Val element(Call call, Val value) {
-        return new Val.Data(call.datum(value));
+    private static Val empty(Call call, Class<?> type) {
+        return List.class.isAssignableFrom(type)
+                ? Store.allocate(call, type, new Val.Sequence(List.of()))
+                : Store.allocate(call, Keys.empty(type));
     }
 
-    static @Nullable Meaning meaning(Call asked, Method method) {
-        if (Modifier.isStatic(method.getModifiers())
-                || !(asked.argument(0) instanceof Val.Sequence || asked.argument(0) instanceof Val.Opaque)) {
-            return null;
+    private static Val copy(Call call, Class<?> type, Val source) {
+        Datum.Origin origin = Datum.Origin.of(type);
+        if (Store.read(call, source) instanceof Val.Data data
+                && data.datum() instanceof Datum.Keyed keyed
+                && keyed.origin().family() == origin.family()
+                && (!origin.isSorted() || keyed.key() instanceof Datum.Atom)
+                && !(origin.isIndexed() && keyed.extent() instanceof Literal)) {
+            return Store.allocate(call, Store.shallow(call, source).from(origin));
+        }
+        if (origin.isIndexed()) {
+            return Store.allocate(call, type, new Val.Sequence(Sources.runs(call, source)));
+        }
+        Val copy = empty(call, type);
+        if (origin.family() == Map.class) {
+            Models.call(call, MapModel.class, "putAll", List.of(copy, source));
+        } else {
+            Models.call(call, "addEach", copy, Sources.view(Iterable.class, now -> Sources.runs(now, source)));
+        }
+        return copy;
+    }
+
+    /** The meaning of a static method; null if it is none of collections. */
+    static @Nullable Meaning ofClass(Method method) {
+        Class<?> owner = method.getDeclaringClass();
+        Class<?> result = method.getReturnType();
+        if (owner == Arrays.class) {
+            return call -> ArrayAccess.operate(call, method);
         }
         return switch (method.getName()) {
-            case "size" -> call -> Sequences.size(call, Sources.runs(call, call.argument(0)));
-            case "get" -> call -> Sequences.get(call, Sources.runs(call, call.argument(0)), call.term(1, Sort.INT));
-            default -> Iterations.traversal(method);
+            case "of", "emptyList", "emptySet", "emptyMap", "singleton", "singletonList", "singletonMap" ->
+                owner == EnumSet.class && method.isVarArgs() ? null : call -> listed(call, method);
+            case "copyOf" -> owner == EnumSet.class ? null : call -> frozen(call, copy(call, result, call.nonNull(0)));
+            case "noneOf" -> call -> empty(call, result);
+            case "unmodifiableList", "unmodifiableSet", "unmodifiableMap" ->
+                call -> Store.snapshot(call, call.nonNull(0));
+            case "nCopies" ->
+                call -> {
+                    call.require(
+                            Terms.le(Terms.integer(0), call.term(0, Sort.INT)), "the number of copies is not negative");
+                    return Store.immutable(Keys.empty(List.class)
+                            .with(
+                                    Intervals.length(call.term(0, Sort.INT)),
+                                    call.datum(Maps.present(call, call.argument(1)))));
+                };
+            case "entry" ->
+                call -> new Val.Data(new Datum.Product(Map.Entry.class, List.of(call.datum(0), call.datum(1))));
+            case "sort" ->
+                call -> Lists.replace(
+                        call,
+                        Sequences.sorted(
+                                call,
+                                Sources.runs(call, call.nonNull(0)),
+                                call.arguments().size() == 1 ? Val.Data.NULL : call.argument(1)));
+            case "reverse" -> call -> Lists.replace(call, Sequences.reversed(Sources.runs(call, call.nonNull(0))));
+            default -> null;
         };
+    }
+
+    private static Val frozen(Call call, Val fresh) {
+        Val content = Store.read(call, fresh);
+        if (content instanceof Val.Sequence list) {
+            return new Val.Sequence(Sequences.flatMap(
+                    call,
+                    list.runs(),
+                    (inner, element) -> List.of(Run.of(Literal.TRUE, Maps.present(inner, element)))));
+        }
+        return content instanceof Val.Poison ? content : Store.immutable(Store.keyed(call, fresh));
+    }
+
+    /** A collection of the arguments. */
+    private static Val listed(Call call, Method method) {
+        Class<?> type = method.getReturnType();
+        List<Run> runs = method.isVarArgs()
+                ? Sources.runs(call, call.nonNull(0))
+                : call.arguments().stream()
+                        .map(each -> Run.of(Literal.TRUE, Sources.element(call, each)))
+                        .toList();
+        if (type == List.class) {
+            return frozen(call, new Val.Sequence(runs));
+        }
+        if (!runs.stream().allMatch(Run::isSingle)) {
+            throw Models.unsupported(call);
+        }
+        Datum.Keyed all = Keys.empty(type);
+        for (int i = 0; i < runs.size(); i += type == Map.class ? 2 : 1) {
+            Datum key = Maps.key(call, all, runs.get(i).element());
+            if (type != EnumSet.class) {
+                call.requireModelled(Terms.not(Keys.find(all, key).has()), "the keys given to of(…) differ");
+            }
+            all = Keys.put(
+                    all,
+                    key,
+                    type == Map.class
+                            ? call.datum(Maps.present(call, runs.get(i + 1).element()))
+                            : Keys.NOTHING);
+        }
+        return type == EnumSet.class ? Store.allocate(call, all) : Store.immutable(all);
+    }
+
+    /** A method of a collection, a view of a map, or an entry. */
+    static Val operate(Call call, Method method) {
+        Val self = call.argument(0);
+        if (call.arguments().stream().anyMatch(each -> Store.read(call, each) instanceof Val.Poison)) {
+            return new Val.Poison(method.getReturnType() == long.class ? 2 : 1);
+        }
+        if (self instanceof Val.Data data && data.datum() instanceof Datum.Product entry) {
+            int part = List.of("getKey", "getValue").indexOf(call.name());
+            if (part < 0) {
+                throw new Unreadable(call.name() + " of an entry; use getKey, getValue and put", call.name());
+            }
+            return new Val.Data(entry.components().get(part));
+        }
+        if (self instanceof Val.Opaque view) {
+            return view.content() instanceof Maps.View of && call.name().equals("removeIf")
+                    ? Maps.removeIf(call, of)
+                    : common(call, method);
+        }
+        Class<?> family = family(call, self);
+        if (family.isArray()) {
+            throw new Unreadable(
+                    call.name() + " of an array, which depends on its identity; use Arrays.equals, or a List",
+                    call.name());
+        }
+        return family == List.class ? Lists.operate(call, method) : Maps.operate(call, method);
+    }
+
+    private static Class<?> family(Call call, Val value) {
+        return value instanceof Val.Opaque view
+                ? view.type()
+                : Store.read(call, value) instanceof Val.Sequence
+                        ? List.class
+                        : Store.keyed(call, value).origin().family();
+    }
+
+    /** The methods that only need the elements. */
+    static Val common(Call call, Method method) {
+        Val self = call.argument(0);
+        Meaning traversal = Iterations.traversal(method);
+        return traversal != null
+                ? traversal.of(call)
+                : switch (call.name()) {
+                    case "size" -> Sequences.size(call, Sources.runs(call, self));
+                    case "isEmpty" -> Val.bool(Terms.not(Sequences.exists(call, Sources.runs(call, self))));
+                    case "contains", "containsValue" ->
+                        Models.call(call, call.name(), self, Maps.present(call, call.argument(1)));
+                    case "containsAll", "removeAll", "retainAll", "addAll" -> Models.of(call, CollectionsModel.class);
+                    case "equals" -> Val.bool(equal(call, self, call.argument(1)));
+                    default -> throw Models.unsupported(call);
+                };
+    }
+
+    private static Term equal(Call call, Val self, Val other) {
+        if (other.target() instanceof Val.Data data && data.datum() instanceof Datum.Nothing) {
+            return Literal.FALSE;
+        }
+        if (family(call, self) != family(call, other.target()) || family(call, self) == Collection.class) {
+            throw new Unreadable(
+                    "a comparison of collections of different kinds; compare two sets, lists or maps", "equals");
+        }
+        Call both = Store.where(call, other.isSet());
+        return Terms.and(other.isSet(), Maps.equal(both, comparable(both, self), comparable(both, other.target())));
+    }
+
+    private static Datum.Keyed comparable(Call call, Val value) {
+        return value instanceof Val.Opaque ? Maps.asSet(call, value) : Store.keyed(call, value);
+    }
+
+    static List<Run> runs(Call call, Val source) {
+        Val content = Store.read(call, source);
+        if (content instanceof Val.Sequence list) {
+            return list.runs();
+        }
+        return content instanceof Val.Poison
+                        || !Store.keyed(call, source).origin().isIndexed()
+                ? Maps.runs(call, source, "keySet")
+                : Lists.runs(Store.shallow(call, source));
     }
 }

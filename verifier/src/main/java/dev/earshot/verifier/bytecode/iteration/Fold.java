@@ -115,6 +115,15 @@ final class Fold {
             path = path.loop(variable, Literal.TRUE, false);
         }
         Loop.Outcome step = body.iterate(state, run.element(), path);
+        Call end = call.on(path);
+        step.next()
+                .ifPresent(next -> next.state()
+                        .replaceAll((key, now) -> key instanceof Val.Cell || now.equals(state.get(key))
+                                ? now
+                                : machine.iteration.snapshot(
+                                        end.in(new LinkedHashMap<>(next.state()))
+                                                .on(end.path().when(next.condition())),
+                                        now)));
         survived = machine.target.survived(path);
         return step;
     }
@@ -144,15 +153,21 @@ final class Fold {
             Accumulator known = accumulators.get(key);
             if (now.equals(old)
                     || old == Val.Unset.UNSET
+                    || old instanceof Val.Clash
                     || old instanceof Val.Poison
                     || now instanceof Val.Poison
                     || lists.containsKey(key)
                     || (known != null && known.canHold(now))) {
                 continue;
             }
-            if (now instanceof Val.Sequence) {
+            if (key instanceof Val.Cell && (old.isReference() || now.isReference() || now instanceof Val.Clash)) {
                 accumulators.remove(key);
-                lists.put(key, new GrowingList(Sources.runs(call, initial(key))));
+                before.put(key, new Val.Clash("a collection is used while a loop replaces or moves it; get it again"));
+            } else if (!(key instanceof Val.Cell) && (old.isReference() || old instanceof Val.Sequence)) {
+                before.put(key, machine.iteration.snapshot(call, old));
+            } else if (now instanceof Val.Sequence) {
+                accumulators.remove(key);
+                lists.put(key, new GrowingList(((Val.Sequence) old).runs()));
             } else {
                 accumulators.put(key, Accumulator.of(call, key, old, now));
             }

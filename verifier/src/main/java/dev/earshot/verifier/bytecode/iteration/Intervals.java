@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.iteration;
 
+import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.folds.Domain;
 import dev.earshot.verifier.bytecode.folds.Ranking;
 import dev.earshot.verifier.bytecode.folds.Validity;
@@ -15,6 +16,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Layout;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
 /** Intervals of integers as runs. One of unknown length is indexed by processes, so that it can be counted. */
 final class Intervals {
     private static final int LONGEST = 256;
+    private static final int MOST_EXCESS = 4;
     private static final Term ZERO = Terms.integer(0);
 
     private Intervals() {}
@@ -56,7 +59,60 @@ final class Intervals {
                 return Optional.of(List.of(new Run(byPosition(process, inside), boxed(index))));
             }
         }
+        return beyondProcesses(start, end, facts);
+    }
+
+    /** Intervals that exceed n by a constant, and those within a stored list. */
+    private static Optional<List<Run>> beyondProcesses(Term start, Term end, Term facts) {
+        if (Rewriting.functions(end).stream().anyMatch(Intervals::isLength)
+                && isSmall(end)
+                && isSmall(start)
+                && Validity.follows(facts, Terms.le(ZERO, start))) {
+            Var index = Var.fresh("i", Sort.INT);
+            Ranking ascending = Ranking.BY_SENDER.sortedBy(List.of(new Ranking.Key(index, false)));
+            return Optional.of(List.of(new Run(
+                    new Domain(
+                            List.of(index),
+                            Terms.and(Terms.le(start, index), Terms.lt(index, end)),
+                            List.of(),
+                            ascending),
+                    boxed(index))));
+        }
+        for (int excess = 1; excess <= MOST_EXCESS; excess++) {
+            if (Validity.follows(facts, Terms.le(end, Terms.add(start, Terms.n(), Terms.integer(excess))))) {
+                return of(Terms.add(start, Terms.integer(1)), end)
+                        .map(rest -> Sequences.concat(List.of(Run.of(Terms.lt(start, end), boxed(start))), rest));
+            }
+        }
         return Optional.empty();
+    }
+
+    private static boolean isLength(Function function) {
+        return function.name().contains(Layout.Keyed.LENGTH);
+    }
+
+    /** Whether it is made of constants, counts and lengths, so that validation can afford as many elements. */
+    private static boolean isSmall(Term term) {
+        if (!(term instanceof Apply apply) || term.sort() != Sort.INT) {
+            return !(term instanceof Literal constant) || Math.abs(constant.value()) <= LONGEST;
+        }
+        return apply.symbol() instanceof Function function
+                ? function.equals(Function.N) || function.equals(Function.POSITION) || isLength(function)
+                : apply.arguments().stream().allMatch(Intervals::isSmall);
+    }
+
+    /** The term as the length of something new. */
+    static Term length(Term term) {
+        if (!isSmall(term) || (term instanceof Literal constant && constant.value() < 0)) {
+            throw new Unreadable(
+                    "a length that is neither a small constant, nor n(), nor a size; use one of those, or a Map",
+                    "new");
+        }
+        return term;
+    }
+
+    static boolean isNatural(Term term) {
+        return Validity.follows(bounds(term), Terms.le(ZERO, term));
     }
 
     static Domain byPosition(Var process, Term member) {

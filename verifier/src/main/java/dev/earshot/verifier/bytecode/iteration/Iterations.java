@@ -12,10 +12,14 @@ import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.BaseStream;
 import java.util.stream.Collectors;
@@ -30,6 +34,7 @@ public final class Iterations implements Loop.Iteration {
     /** Bounds the work on nested loops. */
     private static final int MOST_ITERATIONS = 5_000;
 
+    private @Nullable Ownership ownership;
     private int depth;
     private int iterations;
 
@@ -50,14 +55,40 @@ public final class Iterations implements Loop.Iteration {
         }
     }
 
-    @Override
-    public Optional<Meaning> meaning(Call call, Method named) {
-        return Optional.ofNullable(
-                Modifier.isStatic(named.getModifiers()) ? ofClass(call, named) : ofObject(call, named));
+    public Ownership ownership() {
+        if (ownership == null) {
+            ownership = new Ownership();
+        }
+        return ownership;
     }
 
-    private static @Nullable Meaning ofClass(Call asked, Method method) {
+    @Override
+    public Val construct(Call call, Class<?> type) {
+        return type.isArray() ? ArrayAccess.allocate(call, type) : Containers.construct(call, type);
+    }
+
+    @Override
+    public Val access(Call call) {
+        return ArrayAccess.access(call);
+    }
+
+    @Override
+    public Val snapshot(Call call, Val value) {
+        return value.isReference() || value instanceof Val.Sequence || value instanceof Val.Opaque
+                ? Store.snapshot(call, value)
+                : value;
+    }
+
+    @Override
+    public Optional<Meaning> meaning(Call call, Method named) {
+        return Optional.ofNullable(Modifier.isStatic(named.getModifiers()) ? ofClass(named) : ofObject(call, named));
+    }
+
+    private static @Nullable Meaning ofClass(Method method) {
         Class<?> owner = method.getDeclaringClass();
+        if (owner.isEnum() && method.getName().equals("values") && method.getParameterCount() == 0) {
+            return call -> ArrayAccess.constantsOf(call, owner);
+        }
         if (!owner.getName().startsWith("java.util.")) {
             return null;
         }
@@ -81,16 +112,19 @@ public final class Iterations implements Loop.Iteration {
                     "BinaryOperator.minBy",
                     "BinaryOperator.maxBy" -> call -> Models.of(call, CollectionsModel.class);
             case "Collections.frequency" -> call -> Models.call(call, "frequency", call.nonNull(0), call.argument(1));
-            default -> owner == Objects.class || owner == Optional.class ? null : Containers.meaning(asked, method);
+            default ->
+                List.of(List.class, Set.class, Map.class, EnumSet.class, Collections.class, Arrays.class)
+                                .contains(owner)
+                        ? Containers.ofClass(method)
+                        : null;
         };
     }
 
     private static @Nullable Meaning ofObject(Call asked, Method method) {
         Val receiver = asked.argument(0);
         if (receiver instanceof Val.Opaque opaque) {
-            if (opaque.content() instanceof Streams.Boxing function) {
-                return call -> function.apply(
-                        call, call.arguments().subList(1, call.arguments().size()));
+            if (opaque.content() instanceof Meaning function) {
+                return function;
             }
             if (BaseStream.class.isAssignableFrom(opaque.type())) {
                 return call -> Streams.operate(call, method);
@@ -108,10 +142,12 @@ public final class Iterations implements Loop.Iteration {
                 || (datum instanceof Datum.Maybe && method.getDeclaringClass() == Optional.class)) {
             return traversal(method);
         }
-        Class<?> owner = method.getDeclaringClass();
-        return owner == Iterable.class || owner.getPackageName().equals("java.util")
-                ? Containers.meaning(asked, method)
-                : null;
+        boolean isContainer = receiver.isReference()
+                || receiver instanceof Val.Sequence
+                || receiver instanceof Val.Opaque
+                || datum instanceof Datum.Keyed
+                || (datum instanceof Datum.Product entry && entry.type() == Map.Entry.class);
+        return isContainer ? call -> Containers.operate(call, method) : null;
     }
 
     /** The methods by which anything is traversed; null for others. */

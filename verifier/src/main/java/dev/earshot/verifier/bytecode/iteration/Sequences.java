@@ -11,6 +11,7 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.values.Conditionals;
+import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Run;
@@ -46,7 +47,10 @@ final class Sequences {
     }
 
     static boolean isData(Val value) {
-        return Accumulator.plain(value) instanceof Val.Data || value instanceof Val.Sequence;
+        return Accumulator.plain(value) instanceof Val.Data
+                || value instanceof Val.Sequence
+                || value.isReference()
+                || value instanceof Val.Clash;
     }
 
     /** The run over the variable that the mailbox's methods use at this place, so that equal terms are built alike. */
@@ -71,12 +75,17 @@ final class Sequences {
     }
 
     static Val size(Call call, List<Run> runs) {
-        Term count = count(call, runs);
         if (runs.size() != 1
                 || (runs.get(0).domain().isOfProcesses()
                         && runs.get(0).domain().identity().isEmpty())
                 || runs.get(0).isSingle()) {
-            return Val.integer(count);
+            return Val.integer(count(call, runs));
+        }
+        Term count;
+        try {
+            count = count(call, runs);
+        } catch (Unreadable uncounted) {
+            count = null;
         }
         return new Val.Distinct(
                 count,
@@ -312,8 +321,7 @@ final class Sequences {
         Run run = merged(runs);
         Datum element = call.datum(run.element());
         Equality.requireBuiltIn(call, element);
-        List<Term> identity = new ArrayList<>();
-        identify(element, Literal.TRUE, identity);
+        List<Term> identity = Keys.identity(element);
         Domain domain = run.domain();
         List<Ranking.Key> keys = domain.order().keys().stream()
                 .takeWhile(key -> identity.contains(key.term()))
@@ -325,22 +333,5 @@ final class Sequences {
                         identity.isEmpty() ? List.of(Literal.TRUE) : identity,
                         new Ranking(keys, Tie.UNKNOWN)),
                 run.element()));
-    }
-
-    /** Adds terms that are equal exactly for equal values. */
-    private static void identify(Datum datum, Term guard, List<Term> terms) {
-        if (datum instanceof Datum.Atom atom) {
-            terms.add(
-                    Terms.ite(guard, atom.term(), Subterms.arbitrary(atom.term().sort())));
-        } else if (datum instanceof Datum.Product product) {
-            product.components().forEach(each -> identify(each, guard, terms));
-        } else if (datum instanceof Datum.Maybe maybe) {
-            terms.add(Terms.and(guard, maybe.present()));
-            identify(maybe.content(), Terms.and(guard, maybe.present()), terms);
-        } else if (datum instanceof Datum.Choice choice) {
-            choice.cases().forEach(each -> identify(new Datum.Maybe(each.guard(), each.content(), true), guard, terms));
-        } else if (!(datum instanceof Datum.Nothing)) {
-            throw new Unreadable("distinct collections; compare each with the first one, using allMatch", "distinct");
-        }
     }
 }

@@ -72,10 +72,10 @@ final class Sources {
 
     /** The value as an element, all of whose terms can be substituted. */
     static Val element(Call call, Val value) {
-        if (value instanceof Val.Process || value instanceof Val.Sequence) {
+        if (value instanceof Val.Process) {
             return value;
         }
-        return Containers.element(call, value);
+        return new Val.Data(call.datum(Accumulator.plain(value)));
     }
 
     /** Refuses a source that reads anything in which the state differs from the heap of the call. */

@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.iteration;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Lambdas;
+import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.models.StreamModel;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Run;
@@ -11,6 +12,7 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,12 @@ import org.objectweb.asm.Type;
 /** Streams. Their stages are lazy views, which are read where a terminal operation runs. All elements are boxed. */
 final class Streams {
     /** A function of any functional interface, which takes and gives boxes. */
-    record Boxing(Class<?> functional, Val function) {
+    record Boxing(Class<?> functional, Val function) implements Meaning {
+        @Override
+        public Val of(Call call) {
+            return apply(call, call.arguments().subList(1, call.arguments().size()));
+        }
+
         Val apply(Call call, List<Val> boxes) {
             Method method = Lambdas.functional(functional);
             Type[] types = Type.getArgumentTypes(method);
@@ -130,6 +137,15 @@ final class Streams {
                         index -> call.name().equals("skip") ? Terms.le(length, index) : Terms.lt(index, length)));
             }
             case "count" -> Val.of(Sequences.count(call, Sources.runs(call, source)), long.class);
+            case "toArray" -> {
+                if (!method.getReturnType().getComponentType().isPrimitive()) {
+                    throw new Unreadable("toArray of objects; use toList()", "toArray");
+                }
+                yield Store.allocate(
+                        call,
+                        Store.keyed(call, new Val.Sequence(Sources.runs(call, source)))
+                                .from(Datum.Origin.of(method.getReturnType())));
+            }
             case "toList" -> new Val.Sequence(Sources.runs(call, source));
             case "findAny" ->
                 terminal(

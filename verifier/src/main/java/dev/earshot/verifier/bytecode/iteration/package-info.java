@@ -1,4 +1,4 @@
-/** Reads loops, streams and the iterating methods of collections as folds. */
+/** Reads collections and arrays, with the loops and streams over them. */
 @NullMarked
 package dev.earshot.verifier.bytecode.iteration;
 

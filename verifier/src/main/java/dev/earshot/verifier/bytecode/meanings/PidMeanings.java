@@ -7,6 +7,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
@@ -31,13 +32,14 @@ final class PidMeanings {
         Class<?> set = PidSet.class;
         table.add(set, "empty()", call -> all(Literal.FALSE));
         table.add(set, "of(Pid[])", call -> {
-            if (!(call.argument(0) instanceof Val.Processes array)
-                    || array.first().size() < array.length()) {
+            if (!(call.datum(0) instanceof Datum.Keyed array && array.extent() instanceof Literal length)) {
                 throw new Unreadable("PidSet.of of an array; name the processes, as in PidSet.of(p, q)", "of");
             }
             Var element = Var.fresh("e", Sort.PID);
             List<Term> any = new ArrayList<>();
-            for (Val pid : array.first()) {
+            for (int i = 0; i < length.value(); i++) {
+                Val pid = new Val.Data(
+                        Keys.find(array, Keys.index(Terms.integer(i))).value());
                 any.add(Terms.eq(element, call.term(call.machine().dereference(pid, "PidSet.of", call), Sort.PID)));
             }
             return new Val.Data(new Datum.Members(element, Terms.or(any)));

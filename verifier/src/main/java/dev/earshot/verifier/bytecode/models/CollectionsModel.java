@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -50,6 +51,26 @@ public final class CollectionsModel {
 
     static <T> boolean containsAll(Collection<T> all, Collection<T> wanted) {
         return StreamModel.allMatch(wanted, all::contains);
+    }
+
+    static <T> void addEach(Collection<T> target, Iterable<T> more) {
+        for (T element : more) {
+            target.add(element);
+        }
+    }
+
+    static <T> boolean addAll(Set<T> target, Collection<T> more) {
+        boolean grows = !containsAll(target, more);
+        addEach(target, more);
+        return grows;
+    }
+
+    static <T> boolean removeAll(Collection<T> target, Collection<T> gone) {
+        return target.removeIf(gone::contains);
+    }
+
+    static <T> boolean retainAll(Collection<T> target, Collection<T> kept) {
+        return target.removeIf(element -> !kept.contains(element));
     }
 
     static <K, V> boolean containsValue(Map<K, V> map, V wanted) {

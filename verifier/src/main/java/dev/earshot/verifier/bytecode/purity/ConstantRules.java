@@ -5,10 +5,16 @@ import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
@@ -47,6 +53,35 @@ final class ConstantRules {
                 && call.name.equals("clone");
     }
 
+    static boolean isOfProcess(ClassFiles.Code code) {
+        return code.method().name.equals("<init>") && RoundProcess.class.isAssignableFrom(code.owner());
+    }
+
+    /**
+     * Whether the call makes a collection that goes straight into a field. No constant can depend on the order of a set or
+     * map then, since such fields may not be read. Only the process may get a mutable one, which is empty.
+     */
+    static boolean initialisesField(Class<?> owner, MethodInsnNode call, ClassFiles.Code code) {
+        AbstractInsnNode next = call.getNext();
+        while (next != null && next.getOpcode() < 0) {
+            next = next.getNext();
+        }
+        if (!(next instanceof FieldInsnNode field)
+                || (next.getOpcode() != Opcodes.PUTFIELD && next.getOpcode() != Opcodes.PUTSTATIC)) {
+            return false;
+        }
+        if (owner == Set.class || owner == Map.class || owner == Collections.class) {
+            return Set.of("of", "emptySet", "emptyMap").contains(call.name)
+                    && field.desc.equals(Type.getReturnType(call.desc).getDescriptor());
+        }
+        return isOfProcess(code)
+                && (owner == EnumSet.class
+                        ? call.name.equals("noneOf")
+                        : ClassFiles.isCollection(owner)
+                                && call.name.equals("<init>")
+                                && Set.of("()V", "(I)V", "(Ljava/lang/Class;)V").contains(call.desc));
+    }
+
     static boolean isOfEnum(ClassFiles.Code code) {
         return code.owner().isEnum() && code.method().name.startsWith("$values");
     }
@@ -65,6 +100,10 @@ final class ConstantRules {
                 declaring.isAssignableFrom(code.owner()) && code.method().name.equals("<init>");
         boolean ofProcess = RoundProcess.class.isAssignableFrom(declaring);
         boolean isFinal = Modifier.isFinal(field.getModifiers());
+        boolean isUnordered = field.getType() == Set.class || field.getType() == Map.class;
+        if (isUnordered && (opcode == Opcodes.GETSTATIC || opcode == Opcodes.GETFIELD)) {
+            return false;
+        }
         boolean changing = field.getType().isArray() || SideEffectFree.isChanging(Type.getType(field.getType()));
         return switch (opcode) {
             case Opcodes.GETSTATIC ->

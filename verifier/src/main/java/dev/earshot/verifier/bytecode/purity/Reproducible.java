@@ -185,7 +185,9 @@ public final class Reproducible {
                     Type.getObjectType(type.desc), ConstantRules.isOfClone(type) ? null : "a cast");
         } else if (opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE && opcode != Opcodes.AASTORE
                 || opcode == Opcodes.AALOAD) {
-            if (!code.method().name.equals("<clinit>") && !ConstantRules.isOfEnum(code)) {
+            if (!code.method().name.equals("<clinit>")
+                    && !ConstantRules.isOfEnum(code)
+                    && !(opcode != Opcodes.AALOAD && ConstantRules.isOfProcess(code))) {
                 throw changing("an array that is " + (opcode == Opcodes.AALOAD ? "read" : "written"), "[");
             }
         } else if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
@@ -222,7 +224,7 @@ public final class Reproducible {
                 throw changing("a call of a claim or condition", call.name);
             }
             requireLiteral(owner, call.name);
-            if (Assertions.isQuestion(call, code)) {
+            if (Assertions.isQuestion(call, code) || ConstantRules.initialisesField(owner, call, code)) {
                 return;
             }
             if (ClassFiles.isOfJdk(owner) && !Deterministic.isSame(owner, call.name, call.desc)) {

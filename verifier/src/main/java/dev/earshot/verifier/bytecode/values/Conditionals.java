@@ -25,6 +25,9 @@ public final class Conditionals {
         if (a instanceof Val.Poison || b instanceof Val.Poison) {
             return a instanceof Val.Poison ? a : b;
         }
+        if (a instanceof Val.Absent || b instanceof Val.Absent) {
+            return a instanceof Val.Absent ? b : a;
+        }
         if (a == Val.Unset.UNSET || b == Val.Unset.UNSET) {
             return Val.Unset.UNSET;
         }
@@ -36,6 +39,10 @@ public final class Conditionals {
             return joined == null ? clash(a, b) : joined;
         }
         if (a instanceof Val.Distinct || b instanceof Val.Distinct) {
+            if (a instanceof Val.Distinct one && !one.isCounted()
+                    || b instanceof Val.Distinct two && !two.isCounted()) {
+                return clash(a, b);
+            }
             Term left = Numbers.asInt(a);
             Term right = Numbers.asInt(b);
             return left == null || right == null ? clash(a, b) : Val.integer(Terms.ite(condition, left, right));
@@ -49,6 +56,10 @@ public final class Conditionals {
         }
         if (a instanceof Val.Sequence left && b instanceof Val.Sequence right) {
             return new Val.Sequence(Run.join(condition, left.runs(), right.runs()));
+        }
+        if (a.isReference() || b.isReference() || a instanceof Val.Sequence || b instanceof Val.Sequence) {
+            Val nothing = new Val.Data(Keys.NOTHING);
+            return a.equals(nothing) ? b : b.equals(nothing) ? a : new Val.Either(condition, a, b);
         }
         if (a instanceof Val.Mailbox left && b instanceof Val.Mailbox right) {
             return new Val.Mailbox((Datum.Members) join(condition, left.senders(), right.senders()));
@@ -120,6 +131,9 @@ public final class Conditionals {
             Datum content = join(condition, left.content(), right.content());
             Term present = Terms.ite(condition, left.present(), right.present());
             return content == null ? null : new Datum.Maybe(present, content, true);
+        }
+        if (a instanceof Datum.Keyed left && b instanceof Datum.Keyed right) {
+            return Keys.join(condition, left, right);
         }
         if (a instanceof Datum.Table left && b instanceof Datum.Table right) {
             Datum content = join(condition, left.content(), right.at(left.key()));

@@ -25,10 +25,13 @@ public final class Describe {
                     : "an object of " + live.object().getClass().getName();
         }
         if (value instanceof Val.Sequence) {
-            return "a list that a loop or stream has filled";
+            return "a List";
         }
         if (value instanceof Val.Opaque opaque) {
             return article(opaque.type().getSimpleName());
+        }
+        if (value.isReference()) {
+            return "a collection";
         }
         if (value instanceof Val.Lambda) {
             return "a lambda";
@@ -60,6 +63,9 @@ public final class Describe {
         }
         if (datum instanceof Datum.Maybe maybe && maybe.optional()) {
             return "an Optional";
+        }
+        if (datum instanceof Datum.Keyed keyed) {
+            return article(keyed.origin().family().getSimpleName());
         }
         if (datum instanceof Datum.Table) {
             return "a PidMap";

@@ -30,6 +30,15 @@ public final class Fitting {
             List<Datum.Case> cases = Conditionals.asChoice(value);
             return cases != null && cases.stream().allMatch(each -> fits(choice, each));
         }
+        if (layout instanceof Layout.Keyed keyed) {
+            return value instanceof Datum.Keyed given
+                    && given.origin().family() == keyed.origin().family()
+                    && (!given.origin().mayCompare() || keyed.key() instanceof Layout.Plain)
+                    && fits(keyed.key(), given.key())
+                    && keyed.content()
+                            .map(content -> fits(content, given.value()))
+                            .orElse(true);
+        }
         if (layout instanceof Layout.Table table) {
             return value instanceof Datum.Table given && fits(table.content(), given.content());
         }

@@ -1,6 +1,9 @@
 package dev.earshot.verifier.bytecode.values;
 
+import dev.earshot.verifier.bytecode.folds.Domain;
+import dev.earshot.verifier.bytecode.folds.Ranking;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
@@ -65,6 +68,11 @@ public final class Path {
         return element != null || outer != null && outer.isRepeated();
     }
 
+    /** How many lambdas that go through several elements this is inside. */
+    public int lambdas() {
+        return (lambda ? 1 : 0) + (outer == null ? 0 : outer.lambdas());
+    }
+
     /** The variables that stand for elements, outermost first. */
     public List<Var> elements() {
         List<Var> elements = outer == null ? new ArrayList<>() : outer.elements();
@@ -106,7 +114,19 @@ public final class Path {
         List<Term> conditions = new ArrayList<>();
         for (Path path = this; path != null; path = path.outer) {
             conditions.add(0, path.condition);
-            if (path.element != null) {
+            if (path.element != null
+                    && (path.element.sort() == Sort.INT || path.element.sort() instanceof Sort.Values)) {
+                // the keys of a collection give way to the terms that they were made of
+                List<Var> keys = new ArrayList<>(List.of(path.element));
+                while (path.outer.element != null && path.outer.condition == Literal.TRUE) {
+                    path = path.outer;
+                    keys.add(0, path.element);
+                }
+                inside = implied(conditions, inside) == Literal.TRUE
+                        ? Literal.TRUE
+                        : new Domain(keys, Terms.and(conditions), List.of(), Ranking.UNKNOWN).forAll(inside);
+                conditions.clear();
+            } else if (path.element != null) {
                 inside = Terms.forAll(path.element, implied(conditions, inside));
                 conditions.clear();
             }

@@ -73,7 +73,13 @@ public final class StackFrame {
         Set<Object> keys = new LinkedHashSet<>();
         frames.forEach(frame -> keys.addAll(frame.heap.keySet()));
         for (Object key : keys) {
-            result.heap.put(key, slot(frames, choice, frame -> frame.heap.getOrDefault(key, Val.Unset.UNSET)));
+            result.heap.put(
+                    key,
+                    slot(
+                            frames,
+                            choice,
+                            frame -> frame.heap.getOrDefault(
+                                    key, key instanceof Val.Cell ? Val.Absent.ABSENT : Val.Unset.UNSET)));
         }
         return result;
     }

@@ -20,6 +20,16 @@ public final class Substitutions {
 
     /** The value with each of its terms replaced. */
     public static Val map(Val value, UnaryOperator<Term> change) {
+        if (value instanceof Val.Either either) {
+            return Conditionals.join(
+                    change.apply(either.condition()), map(either.then(), change), map(either.otherwise(), change));
+        }
+        if (value instanceof Val.Slice slice) {
+            return new Val.Slice(map(slice.list(), change), map(slice.whole(), change), map(slice.part(), change));
+        }
+        if (value instanceof Val.Entry entry) {
+            return new Val.Entry(map(entry.owner(), change), entry.key().map(change));
+        }
         if (value instanceof Val.Sequence sequence) {
             return new Val.Sequence(sequence.runs().stream()
                     .map(run -> new Run(run.domain().map(change), map(run.element(), change)))

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
+import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
@@ -40,8 +41,29 @@ public sealed interface Val {
             atMost = List.copyOf(atMost);
         }
 
+        /** The number; it is absent for a stored collection of values. */
+        @Override
+        public Term count() {
+            if (count == null) {
+                throw new Unreadable(
+                        "the size of a stored collection of values; compare it with a constant up to 3, or count processes, as in a Set<Pid>",
+                        "size");
+            }
+            return count;
+        }
+
+        /** Whether the logic can state the number. */
+        public boolean isCounted() {
+            return count != null;
+        }
+
         /** When there are at most k. A small constant needs no counting. */
         Term atMost(Term k) {
+            if (count == null) {
+                return k instanceof Literal few && few.value() < atMost.size()
+                        ? few.value() < 0 ? Literal.FALSE : atMost.get((int) few.value())
+                        : count();
+            }
             if (hasLemmas && !(k instanceof Literal few && few.value() < atMost.size())) {
                 return Terms.le(count, k);
             }
@@ -152,21 +174,31 @@ public sealed interface Val {
     /** An object between {@code new} and the end of its constructor. */
     record Allocated(int number, Class<?> type) implements Val {}
 
-    /**
-     * A new array of processes, as the compiler makes it for {@code PidSet.of(p, q)}: of so many, the first few are
-     * set. It can only be filled in order, so an earlier version of it is unusable.
-     */
-    record Processes(int number, long length, List<Val> first) implements Val {
-        /** Copies the list. */
-        public Processes {
-            first = List.copyOf(first);
+    /** A mutable object. The heap holds its content under this key, or a reference to where that is. */
+    record Cell(int number, Class<?> type, Path made) implements Val {}
+
+    /** The collection that another one holds at a key. */
+    record Entry(Val owner, Datum key) implements Val {}
+
+    /** A part of a list, which is valid while the list has the content that it had. */
+    record Slice(Val list, Val whole, Val part) implements Val {}
+
+    /** One of two collections that cannot be joined without the heap. */
+    record Either(Term condition, Val then, Val otherwise) implements Val {
+        @Override
+        public Term isSet() {
+            return Terms.ite(condition, then.isSet(), otherwise.isSet());
         }
 
-        public Processes with(Val next) {
-            List<Val> more = new ArrayList<>(first);
-            more.add(next);
-            return new Processes(number, length, more);
+        @Override
+        public Val target() {
+            return Conditionals.join(condition, then.target(), otherwise.target());
         }
+    }
+
+    /** Whether the heap is needed to read it. */
+    default boolean isReference() {
+        return this instanceof Cell || this instanceof Entry || this instanceof Slice || this instanceof Either;
     }
 
     /** What follows an error; nothing more is said about it. */
@@ -177,6 +209,11 @@ public sealed interface Val {
 
     /** Two values that cannot be joined met in this slot; an error only if it is used. */
     record Clash(String message) implements Val {}
+
+    /** The content of a cell on a path that has not made it. */
+    enum Absent implements Val {
+        ABSENT
+    }
 
     /** A slot that was not set on every path. */
     enum Unset implements Val {

@@ -27,10 +27,12 @@ public final class Structure {
     private final List<Value> integers;
     private final Map<Function, FunctionTable> tables;
     private final Map<Function, Value> otherwise;
+    private final Map<Function, java.util.function.Function<List<Value>, Value>> computed;
     private final Map<Sort, List<Value>> domains = new ConcurrentHashMap<>();
 
     private Structure(Builder builder) {
         this.n = builder.n;
+        this.computed = Map.copyOf(builder.computed);
         this.sizes = Collections.unmodifiableMap(new LinkedHashMap<>(builder.sizes));
         this.integers = builder.integers;
         this.tables = new LinkedHashMap<>(builder.tables);
@@ -116,6 +118,9 @@ public final class Structure {
                             ? new Value.Int(process.index())
                             : new Value.Process(Math.floorMod(((Value.Int) arguments.get(0)).value(), n)));
         }
+        if (!computed.isEmpty() && computed.containsKey(function)) {
+            return Optional.of(computed.get(function).apply(arguments));
+        }
         FunctionTable table = tables.get(function);
         Value value = table == null ? null : table.get(arguments);
         return Optional.ofNullable(value != null ? value : otherwise.get(function));
@@ -141,6 +146,7 @@ public final class Structure {
     public Builder toBuilder() {
         Builder builder = withoutFunctions();
         builder.tables.putAll(tables);
+        builder.computed.putAll(computed);
         builder.otherwise.putAll(otherwise);
         return builder;
     }
@@ -177,6 +183,7 @@ public final class Structure {
 
         private final Map<Function, Value> otherwise = new LinkedHashMap<>();
         private List<Value> integers = List.of();
+        private final Map<Function, java.util.function.Function<List<Value>, Value>> computed = new HashMap<>();
 
         private Builder(int n) {
             if (n < 1) {
@@ -217,6 +224,37 @@ public final class Structure {
             }
             table.set(arguments, value);
             return this;
+        }
+
+        /**
+         * The function is computed where it is asked for, once for the same arguments. The structure is then for one thread.
+         */
+        public Builder computed(Function function, java.util.function.Function<List<Value>, Value> values) {
+            Map<List<Value>, Value> known = new HashMap<>();
+            computed.put(function, arguments -> known.computeIfAbsent(List.copyOf(arguments), values));
+            return without(function);
+        }
+
+        /**
+         * Forgets the values that were set for the function.
+         */
+        public Builder without(Function function) {
+            tables.remove(function);
+            own.remove(function);
+            return this;
+        }
+
+        /**
+         * Variables range over these integers too.
+         */
+        public Builder alsoIntegers(long smallest, long largest) {
+            return integers(LongStream.concat(
+                            LongStream.rangeClosed(smallest, largest),
+                            integers.stream().mapToLong(each -> ((Value.Int) each).value()))
+                    .sorted()
+                    .distinct()
+                    .boxed()
+                    .toList());
         }
 
         /** The constant has the value. */

@@ -25,7 +25,7 @@ class ValidityTest {
         for (int seed = 0; seed < 300; seed++) {
             Random random = new Random(seed);
             Term premise = Terms.and(comparison(random, 1), comparison(random, 0), comparison(random, 0));
-            Term conclusion = comparison(random, 1);
+            Term conclusion = comparison(random, seed % 10 == 0 ? 4 : 1);
             if (Validity.follows(premise, conclusion)) {
                 Term claim = Terms.implies(premise, conclusion);
                 proved += claim instanceof Literal ? 0 : 1;
@@ -64,7 +64,7 @@ class ValidityTest {
 
     private static Term number(Random random, int depth) {
         return depth > 0 && random.nextBoolean()
-                ? Terms.ite(comparison(random, 0), number(random, 0), number(random, 0))
+                ? Terms.ite(comparison(random, depth - 1), number(random, depth - 1), number(random, 0))
                 : Terms.add(
                         Terms.mul(random.nextInt(4) - 1, NUMBERS.get(random.nextInt(3))),
                         Terms.integer(random.nextInt(2)));

@@ -27,7 +27,7 @@ final class Snippets {
                 "public static final class %s<V extends Comparable<V>> extends %s<V> { protected void %s { %s } }\n"
                         .formatted(
                                 name,
-                                Folding.class.getName(),
+                                name.startsWith("Stored") ? Keeping.class.getName() : Folding.class.getName(),
                                 body.contains("out.") ? "send(Outbox<M<V>> out)" : "update(Mailbox<M<V>> in)",
                                 body)));
         Path file = Files.writeString(directory.resolve("Snippet.java"), source + "}");

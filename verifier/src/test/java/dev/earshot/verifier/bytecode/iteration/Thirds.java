@@ -9,7 +9,11 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.heardof.PerRound;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** OneThirdRule with its usual claims, and several ways to write its update. */
 public abstract class Thirds<V extends Comparable<V>> extends DecidingProcess<V, V> {
@@ -84,6 +88,60 @@ public abstract class Thirds<V extends Comparable<V>> extends DecidingProcess<V,
                 }
             }
             adopt(best, most);
+        }
+    }
+
+    public static final class Tally<V extends Comparable<V>> extends Thirds<V> {
+        @Override
+        void vote(Mailbox<V> in) {
+            Map<V, Integer> tally = new HashMap<>();
+            for (V value : in) {
+                tally.merge(value, 1, Integer::sum);
+            }
+            V best = null;
+            int most = 0;
+            for (Map.Entry<V, Integer> entry : tally.entrySet()) {
+                if (entry.getValue() > most
+                        || (entry.getValue() == most && entry.getKey().compareTo(best) < 0)) {
+                    best = entry.getKey();
+                    most = entry.getValue();
+                }
+                if (3 * entry.getValue() > 2 * n()) {
+                    decide(entry.getKey());
+                }
+            }
+            x = best;
+        }
+    }
+
+    public static final class SortedTally<V extends Comparable<V>> extends Thirds<V> {
+        @Override
+        void vote(Mailbox<V> in) {
+            Map<V, Integer> tally = new TreeMap<>();
+            in.forEach(value -> tally.put(value, tally.getOrDefault(value, 0) + 1));
+            int most = Collections.max(tally.values());
+            for (V value : tally.keySet()) {
+                if (tally.get(value) == most) {
+                    adopt(value, most);
+                    return;
+                }
+            }
+        }
+    }
+
+    public static final class Grouped<V extends Comparable<V>> extends Thirds<V> {
+        @Override
+        void vote(Mailbox<V> in) {
+            Map.Entry<V, Long> best =
+                    in.stream()
+                            .collect(Collectors.groupingBy(value -> value, Collectors.counting()))
+                            .entrySet()
+                            .stream()
+                            .min(Map.Entry.<V, Long>comparingByValue()
+                                    .reversed()
+                                    .thenComparing(Map.Entry.comparingByKey()))
+                            .orElseThrow();
+            adopt(best.getKey(), best.getValue());
         }
     }
 

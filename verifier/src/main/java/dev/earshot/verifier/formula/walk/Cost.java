@@ -1,4 +1,4 @@
-package dev.earshot.verifier.validation;
+package dev.earshot.verifier.formula.walk;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Bind;
@@ -9,11 +9,11 @@ import java.util.Map;
 /**
  * How many parts are evaluated at most when a term is, each shared part once for each value of the variables around it.
  */
-final class Cost {
+public final class Cost {
     private Cost() {}
 
     /** The cost in a group of n processes. */
-    static double of(Term term, int n) {
+    public static double of(Term term, int n) {
         return of(term, n, new HashMap<>());
     }
 

@@ -1,0 +1,131 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Casts;
+import dev.earshot.verifier.bytecode.interpretation.Machine;
+import dev.earshot.verifier.bytecode.values.Convert;
+import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.Keys;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.Datum;
+import java.lang.reflect.Method;
+import java.util.List;
+import org.objectweb.asm.Type;
+
+/** Arrays, as lists of boxed elements whose length is fixed. */
+final class ArrayAccess {
+    private static final Type OBJECT = Type.getType(Object.class);
+
+    private ArrayAccess() {}
+
+    static Val allocate(Call call, Class<?> type) {
+        Class<?> component = type.getComponentType();
+        if (component.isPrimitive()
+                && component != int.class
+                && component != long.class
+                && component != boolean.class) {
+            throw new Unreadable("an array of " + component + "; use int, long or boolean", "new");
+        }
+        Term length = Intervals.length(call.term(0, Sort.INT));
+        call.require(
+                Intervals.isNatural(length) ? Literal.TRUE : Terms.le(Terms.integer(0), length),
+                "the length of the array is not negative");
+        return Store.allocate(
+                call,
+                Keys.empty(type)
+                        .with(
+                                length,
+                                component.isPrimitive()
+                                        ? call.datum(Convert.boxed(Val.integer(0), Type.getType(component)))
+                                        : Datum.Maybe.NULL));
+    }
+
+    /** Of the array, the length; with an index, the element; with a value too, an assignment. */
+    static Val access(Call call) {
+        Val array = call.nonNull(0);
+        if (Store.read(call, array) instanceof Val.Poison poison) {
+            return poison;
+        }
+        Datum.Keyed content = Store.keyed(call, array);
+        if (call.arguments().size() == 1) {
+            return call.name().equals("clone") ? copy(call) : Val.integer(content.extent());
+        }
+        Term index = call.term(1, Sort.INT);
+        Val old = Lists.get(call, array, index);
+        if (call.arguments().size() == 2) {
+            return call.adapted(
+                    old, OBJECT, Type.getType(content.origin().type().getComponentType()));
+        }
+        Store.put(call, array, Keys.index(index), element(call, content, call.argument(2)));
+        return Val.Poison.WORD;
+    }
+
+    private static Val element(Call call, Datum.Keyed array, Val value) {
+        Class<?> component = array.origin().type().getComponentType();
+        try {
+            return component.isPrimitive()
+                    ? Convert.boxed(value, Type.getType(component))
+                    : Casts.cast(call, value, component);
+        } catch (Machine.NeverReturns never) {
+            throw new Unreadable(
+                    "an array of " + component.getSimpleName() + " is given " + Describe.kind(value) + "; use one type",
+                    "[");
+        }
+    }
+
+    static Val copy(Call call) {
+        return Store.allocate(call, Store.owned(Store.shallow(call, call.nonNull(0))));
+    }
+
+    static Val constantsOf(Call call, Class<?> type) {
+        Datum.Keyed all = Keys.empty(type.arrayType());
+        for (Object constant : type.getEnumConstants()) {
+            all = Keys.add(all, call.datum(call.machine().constants.of(constant)));
+        }
+        return Store.allocate(call, all);
+    }
+
+    /** The methods of {@code Arrays}. */
+    static Val operate(Call call, Method method) {
+        Val array = call.nonNull(0);
+        return switch (call.name() + "/" + method.getParameterCount()) {
+            case "stream/1" -> Cursors.open(call, method.getReturnType(), array);
+            case "asList/1" -> new Val.Sequence(Sources.runs(call, Store.snapshot(call, array)));
+            case "equals/2" ->
+                Val.bool(Maps.equal(
+                        call, Store.keyed(call, array), Store.keyed(call, Maps.present(call, call.argument(1)))));
+            case "sort/1" -> Lists.replace(call, Sequences.sorted(call, Sources.runs(call, array), Val.Data.NULL));
+            case "fill/2" -> {
+                Datum.Keyed content = Store.keyed(call, array);
+                Store.write(
+                        call,
+                        array,
+                        new Val.Data(
+                                content.with(content.extent(), call.datum(element(call, content, call.argument(1))))));
+                yield Val.Poison.WORD;
+            }
+            case "copyOf/2" -> {
+                Datum.Keyed old = Store.shallow(call, array);
+                Datum.Keyed blank = Store.keyed(
+                        call,
+                        allocate(
+                                call.with(List.of(call.argument(1))),
+                                old.origin().type()));
+                Keys.Found kept = Keys.find(old, blank.key());
+                yield Store.allocate(
+                        call,
+                        blank.with(
+                                blank.extent(),
+                                blank.extent().equals(old.extent())
+                                        ? kept.value()
+                                        : Keys.either(kept.has(), kept.value(), blank.value())));
+            }
+            default -> throw Models.unsupported(call);
+        };
+    }
+}

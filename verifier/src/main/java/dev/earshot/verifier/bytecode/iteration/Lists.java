@@ -1,0 +1,223 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.models.StreamModel;
+import dev.earshot.verifier.bytecode.values.Keys;
+import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.Run;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Datum;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/** The methods of lists. A local list is a sequence of runs; one in a field or a value is a length and a function of the index. */
+final class Lists {
+    private static final Term ZERO = Terms.integer(0);
+    private static final Term ONE = Terms.integer(1);
+
+    private Lists() {}
+
+    static Val operate(Call call, Method method) {
+        Val self = call.argument(0);
+        boolean takesIndex = method.getParameterCount() > 0 && method.getParameterTypes()[0] == int.class;
+        return switch (call.name() + "/" + method.getParameterCount()) {
+            case "size/0" ->
+                Store.read(call, self) instanceof Val.Sequence
+                        ? Containers.common(call, method)
+                        : Val.integer(size(call, self));
+            case "isEmpty/0" ->
+                Store.read(call, self) instanceof Val.Sequence
+                        ? Containers.common(call, method)
+                        : Val.bool(Terms.le(size(call, self), ZERO));
+            case "get/1" -> get(call, self, call.term(1, Sort.INT));
+            case "getFirst/0" -> get(call, self, ZERO);
+            case "getLast/0" -> get(call, self, Terms.sub(size(call, self), ONE));
+            case "add/1", "addLast/1" ->
+                append(call, new Val.Sequence(List.of(Run.of(Literal.TRUE, Sources.element(call, call.argument(1))))));
+            case "addAll/1" -> append(call, call.nonNull(1));
+            case "set/2" -> {
+                Val old = get(call, self, call.term(1, Sort.INT));
+                Store.put(
+                        call,
+                        self,
+                        Keys.index(call.term(1, Sort.INT)),
+                        Store.snapshot(call, Maps.present(call, call.argument(2))));
+                yield old;
+            }
+            case "remove/1" -> {
+                if (!takesIndex) {
+                    throw new Unreadable("remove of an element from a list; use removeIf", "remove");
+                }
+                Term index = call.term(1, Sort.INT);
+                Val old = get(call, self, index);
+                Datum.Keyed list = Store.shallow(call, self);
+                Store.write(
+                        call,
+                        self,
+                        new Val.Data(reindexed(
+                                list,
+                                Terms.sub(list.extent(), ONE),
+                                i -> Terms.ite(Terms.lt(i, index), i, Terms.add(i, ONE)))));
+                yield old;
+            }
+            case "subList/2" -> new Val.Slice(self, Store.read(call, self), subList(call));
+            case "clear/0" -> replace(call, List.of());
+            case "sort/1" -> replace(call, Sequences.sorted(call, Sources.runs(call, self), call.argument(1)));
+            case "removeIf/1" -> {
+                Val found = Models.of(call.named("anyMatch"), StreamModel.class);
+                replace(
+                        call,
+                        Sequences.flatMap(
+                                call,
+                                Sources.runs(call, self),
+                                (inner, element) -> List.of(Run.of(
+                                        Terms.not(
+                                                inner.holds(Predicate.class, call.argument(1), inner.path(), element)),
+                                        element))));
+                yield found;
+            }
+            default -> Containers.common(call, method);
+        };
+    }
+
+    static Val replace(Call call, List<Run> runs) {
+        Store.write(call, call.nonNull(0), new Val.Sequence(runs));
+        return Val.Poison.WORD;
+    }
+
+    private static Term size(Call call, Val list) {
+        return Store.read(call, list) instanceof Val.Sequence
+                ? Sequences.count(call, Sources.runs(call, list))
+                : Store.keyed(call, list).extent();
+    }
+
+    static Val get(Call call, Val list, Term index) {
+        if (Store.read(call, list) instanceof Val.Sequence) {
+            List<Run> runs = Sources.runs(call, list);
+            if (!runs.stream()
+                    .allMatch(run -> run.isSingle()
+                            && run.element() instanceof Val.Data
+                            && run.element().isSet().equals(Literal.TRUE))) {
+                return Sequences.get(call, runs, index);
+            }
+            return get(call, asData(call, new Val.Sequence(runs)), index);
+        }
+        Keys.Found found = Keys.find(Store.keyed(call, list), Keys.index(index));
+        call.require(found.has(), "the index is within bounds");
+        return Store.entry(call, list, Keys.index(index), found.value());
+    }
+
+    private static Val append(Call call, Val more) {
+        Val self = call.argument(0);
+        List<Run> added = Sources.runs(call, more);
+        Val content;
+        if (Store.read(call, self) instanceof Val.Sequence list) {
+            content = new Val.Sequence(Sequences.concat(list.runs(), added));
+        } else {
+            content = new Val.Data(concat(
+                    Store.keyed(call, self),
+                    isIndexed(call, more) ? Store.shallow(call, more) : Store.keyed(call, new Val.Sequence(added))));
+        }
+        Store.write(call, self, content, key -> Literal.FALSE);
+        return Val.bool(Sequences.exists(call, added));
+    }
+
+    static boolean isIndexed(Call call, Val value) {
+        return Store.read(call, value) instanceof Val.Data data
+                && data.datum() instanceof Datum.Keyed keyed
+                && keyed.origin().family() == List.class;
+    }
+
+    private static Val subList(Call call) {
+        Term from = call.term(1, Sort.INT);
+        Term to = call.term(2, Sort.INT);
+        Val self = call.argument(0);
+        call.require(
+                Terms.and(Terms.le(ZERO, from), Terms.le(from, to), Terms.le(to, size(call, self))),
+                "the range is within bounds where subList(…) is called");
+        if (Store.read(call, self) instanceof Val.Sequence) {
+
+            return new Val.Sequence(Sequences.slice(
+                    call, Sources.runs(call, self), index -> Terms.and(Terms.le(from, index), Terms.lt(index, to))));
+        }
+        return Store.immutable(
+                reindexed(Store.shallow(call, self), Terms.sub(to, from), index -> Terms.add(index, from)));
+    }
+
+    private static Datum.Keyed reindexed(Datum.Keyed list, Term length, UnaryOperator<Term> oldIndex) {
+        return list.with(
+                length,
+                Keys.find(list, Keys.index(oldIndex.apply(list.variables().get(0))))
+                        .value());
+    }
+
+    private static Datum.Keyed concat(Datum.Keyed a, Datum.Keyed b) {
+        if (b.extent().equals(ONE)) {
+            return Keys.add(a, Keys.find(b, Keys.index(ZERO)).value());
+        }
+        Var index = a.variables().get(0);
+        return a.with(
+                Terms.add(a.extent(), b.extent()),
+                Keys.either(
+                        Terms.lt(index, a.extent()),
+                        a.value(),
+                        Keys.find(b, Keys.index(Terms.sub(index, a.extent()))).value()));
+    }
+
+    /** A sequence as an immutable value; anything else as it is. */
+    static Val asData(Call call, Val value) {
+        if (!(value instanceof Val.Sequence)) {
+            return value;
+        }
+        Datum.Keyed list = Keys.empty(List.class);
+        for (Run each : Sources.runs(call, value)) {
+            if (each.element() instanceof Val.Poison) {
+                return each.element();
+            }
+            Run run = new Run(
+                    each.domain(),
+                    Sequences.purely(
+                            call,
+                            each.domain(),
+                            inner -> new Val.Data(inner.datum(Maps.present(inner, each.element())))));
+            Datum.Keyed part = Keys.empty(List.class);
+            Val element = run.isSingle()
+                    ? run.element()
+                    : Sequences.first(
+                            call,
+                            Sequences.slice(
+                                    call,
+                                    List.of(run),
+                                    index -> Terms.eq(index, part.variables().get(0))));
+            list = concat(list, part.with(Sequences.count(call, List.of(run)), call.datum(element)));
+        }
+        return Store.immutable(list);
+    }
+
+    static List<Run> indices(Datum.Keyed list) {
+        return Intervals.of(ZERO, list.extent())
+                .orElseThrow(() ->
+                        new Unreadable("a list or array may be longer than n(); use a length of n() or a constant"));
+    }
+
+    /** The elements of an indexed list or an array, boxed. */
+    static List<Run> runs(Datum.Keyed list) {
+        if (list.value() instanceof Datum.Nothing) {
+            return List.of();
+        }
+        return indices(list).stream()
+                .map(run -> new Run(
+                        run.domain(),
+                        new Val.Data(Keys.find(list, Keys.index(Numbers.asInt(run.element())))
+                                .value())))
+                .toList();
+    }
+}

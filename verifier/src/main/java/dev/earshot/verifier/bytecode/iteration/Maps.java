@@ -1,0 +1,205 @@
+package dev.earshot.verifier.bytecode.iteration;
+
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.folds.Domain;
+import dev.earshot.verifier.bytecode.folds.Ranking;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Equality;
+import dev.earshot.verifier.bytecode.interpretation.Meaning;
+import dev.earshot.verifier.bytecode.models.MapModel;
+import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.Keys;
+import dev.earshot.verifier.bytecode.values.Numbers;
+import dev.earshot.verifier.bytecode.values.Run;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.transition.Arrival;
+import dev.earshot.verifier.transition.Datum;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** The methods of sets and maps. That no key or value is null is an obligation. */
+final class Maps {
+    /** The keys, values or entries of a map. */
+    record View(Val map, String part) implements Sources.Lazy {
+        @Override
+        public List<Run> runs(Call now) {
+            return Maps.runs(now, map, part);
+        }
+    }
+
+    private Maps() {}
+
+    static Val operate(Call call, Method method) {
+        Val self = call.argument(0);
+        Datum.Keyed keyed = Store.keyed(call, self);
+        return switch (call.name() + "/" + method.getParameterCount()) {
+            case "contains/1", "containsKey/1" ->
+                Val.bool(Keys.find(keyed, key(call, keyed, call.argument(1))).has());
+            case "get/1" -> get(call, self, key(call, keyed, call.argument(1)));
+            case "add/1" -> {
+                Datum key = key(call, keyed, call.argument(1));
+                Store.write(call, self, new Val.Data(Keys.add(keyed, key)));
+                yield Val.bool(Terms.not(Keys.find(keyed, key).has()));
+            }
+            case "put/2" -> {
+                Datum key = key(call, keyed, call.argument(1));
+                Val old = get(call, self, key);
+                Store.put(call, self, key, present(call, call.argument(2)));
+                yield old;
+            }
+            case "remove/1" -> {
+                Datum key = key(call, keyed, call.argument(1));
+                Val old = keyed.origin().family() == Set.class
+                        ? Val.bool(Keys.find(keyed, key).has())
+                        : get(call, self, key);
+                Store.write(call, self, new Val.Data(Keys.remove(keyed, key)), other -> Keys.same(key, other));
+                yield old;
+            }
+            case "clear/0" -> {
+                Store.write(call, self, new Val.Data(keyed.with(Literal.FALSE, keyed.value())));
+                yield Val.Poison.WORD;
+            }
+            case "removeIf/1" -> removeIf(call, new View(self, "keySet"));
+            case "keySet/0", "values/0", "entrySet/0" ->
+                Sources.view(method.getReturnType(), new View(self, call.name()));
+            case "first/0", "firstKey/0" -> Sequences.requireFirst(call, Sources.runs(call, self));
+            case "last/0", "lastKey/0" -> Sequences.requireFirst(call, Sequences.reversed(Sources.runs(call, self)));
+            case "merge/3", "compute/2", "computeIfAbsent/2", "computeIfPresent/2" -> withFunction(call, method);
+            case "getOrDefault/2", "putIfAbsent/2", "putAll/1", "replace/2", "firstEntry/0", "lastEntry/0" ->
+                Models.call(call, MapModel.class, call.name(), call.arguments());
+            default -> Containers.common(call, method);
+        };
+    }
+
+    /** The JDK throws if the function changes the map. */
+    private static Val withFunction(Call call, Method method) {
+        int last = method.getParameterCount();
+        Class<?> type = method.getParameterTypes()[last - 1];
+        Streams.Boxing function = new Streams.Boxing(type, call.nonNull(last));
+        List<Val> arguments = new ArrayList<>(call.arguments());
+        arguments.set(last, new Val.Opaque(type, (Meaning) inner -> {
+            Call before = inner.in(new LinkedHashMap<>(inner.heap()));
+            Val result = function.of(inner);
+            if (Store.roots(before, call.argument(0)).keySet().stream()
+                    .anyMatch(root -> !Objects.equals(
+                            before.heap().get(root), inner.heap().get(root)))) {
+                throw new Unreadable(
+                        "the function given to " + call.name() + " changes the map; use get and put", call.name());
+            }
+            return result;
+        }));
+        return Models.call(call, MapModel.class, call.name(), arguments);
+    }
+
+    private static Val get(Call call, Val map, Datum key) {
+        Keys.Found found = Keys.find(Store.keyed(call, map), key);
+        return Store.entry(call, map, key, Datum.nullable(found.has(), found.value()));
+    }
+
+    static Val present(Call call, Val value) {
+        call.requireModelled(value.isSet(), "no null is put into a collection, or looked up in one");
+        return value.target();
+    }
+
+    static Datum key(Call call, Datum.Keyed in, Val value) {
+        Datum datum = call.datum(value);
+        Equality.requireBuiltIn(call, datum, "leave that equals out");
+        call.requireModelled(Arrival.isWhole(datum), "no null is put into a collection, or looked up in one");
+        Datum key = Arrival.whole(datum);
+        if (in.origin().mayCompare() && !(key instanceof Datum.Atom || key instanceof Datum.Nothing)) {
+            throw new Unreadable(
+                    "a sorted set or map of " + Describe.kind(key) + "; use a HashSet or HashMap, and Collections.min",
+                    call.name());
+        }
+        return key;
+    }
+
+    static List<Run> runs(Call call, Val map, String part) {
+        if (Store.read(call, map) instanceof Val.Poison) {
+            return List.of(Run.of(Literal.TRUE, Val.Poison.WORD));
+        }
+        Datum.Keyed keyed = apart(part.equals("keySet") ? Store.keyed(call, map) : Store.shallow(call, map));
+        if (keyed.extent().equals(Literal.FALSE)) {
+            return List.of();
+        }
+        Run run = run(keyed, part);
+        return List.of(run.as(run.domain().reduced()));
+    }
+
+    private static Datum.Keyed apart(Datum.Keyed keyed) {
+        return Keys.over(keyed, Keys.pattern(keyed.key(), Keys.NOTHING));
+    }
+
+    private static Run run(Datum.Keyed keyed, String part) {
+        Ranking order = Ranking.UNKNOWN;
+        if (keyed.origin().isSorted() && keyed.key() instanceof Datum.Atom key) {
+            order = order.sortedBy(List.of(
+                    new Ranking.Key(key.term().sort() == Sort.PID ? Domain.position(key.term()) : key.term(), false)));
+        }
+        Datum element = part.equals("keySet")
+                ? keyed.key()
+                : part.equals("values")
+                        ? keyed.value()
+                        : new Datum.Product(Map.Entry.class, List.of(keyed.key(), keyed.value()));
+        return new Run(new Domain(keyed.variables(), keyed.has(), List.of(), order), new Val.Data(element));
+    }
+
+    static Val removeIf(Call call, View view) {
+        Datum.Keyed keyed = apart(Store.keyed(call, view.map));
+        Run run = run(keyed, view.part);
+        Val test = call.nonNull(1);
+        Term goes = keyed.extent().equals(Literal.FALSE)
+                ? Literal.FALSE
+                : Sequences.purely(
+                        call, run.domain(), inner -> inner.holds(Predicate.class, test, inner.path(), run.element()));
+        Store.write(
+                call,
+                view.map,
+                new Val.Data(apart(keyed.with(Terms.and(keyed.extent(), Terms.not(goes)), keyed.value()))),
+                key -> Keys.find(keyed.with(goes, Keys.NOTHING), key).has());
+        return Val.bool(run.domain().where(goes).exists());
+    }
+
+    /** The elements of any collection as a set. */
+    static Datum.Keyed asSet(Call call, Val source) {
+        Val set = Store.allocate(call, Keys.empty(Set.class));
+        Models.call(call, "addEach", set, source);
+        return Store.keyed(call, set);
+    }
+
+    /** {@code equals} of two sets, maps or lists. */
+    static Term equal(Call call, Datum.Keyed one, Datum.Keyed other) {
+        Datum pattern = Keys.pattern(one.key(), other.key());
+        Datum.Keyed a = Keys.over(one, pattern);
+        Datum.Keyed b = Keys.over(other, pattern);
+        Equality.requireBuiltIn(call, a.value(), "leave that equals out");
+        Equality.requireBuiltIn(call, b.value(), "leave that equals out");
+        Domain keys = run(a, "keySet").domain();
+        Term same = Sequences.purely(
+                call,
+                keys.where(b.has()),
+                inner -> Equality.nullSafe(inner, new Val.Data(a.value()), new Val.Data(b.value())));
+        return a.origin().isIndexed()
+                ? Terms.and(
+                        Terms.eq(a.extent(), b.extent()),
+                        Terms.and(Lists.indices(b.extent() instanceof Literal ? b : a).stream()
+                                .map(index -> index.domain()
+                                        .forAll(Rewriting.substitute(
+                                                same, a.variables().get(0), Numbers.asInt(index.element()))))
+                                .toList()))
+                : Terms.and(
+                        keys.forAll(Terms.and(b.has(), same)),
+                        keys.with(b.has()).forAll(a.has()));
+    }
+}
