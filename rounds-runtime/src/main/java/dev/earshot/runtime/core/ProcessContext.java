@@ -2,7 +2,10 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.model.Site;
+import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.policy.Synchronised;
+import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.specs.CoordinatedProcess;
@@ -16,6 +19,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.loading.StaleClasses;
 import dev.earshot.specs.lockstep.MessageTypes;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.Objects;
 
 /**
  * One process in a group: what its instances of an algorithm share. Not thread-safe, nor are its machines.
@@ -57,6 +61,11 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     /** The index of the coordinator that was asked for last. */
     int named;
 
+    /** Null if the rule for catching up closes rounds. */
+    final Synchroniser synchroniser;
+
+    final boolean isSwift;
+
     private final Context site;
 
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script, Context site) {
@@ -74,6 +83,11 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
         this.pristine = protocol.make();
         this.quick = (policy.ahead() + 1) * protocol.rounds().size();
         this.script = script;
+        this.synchroniser = script == null && policy.timeouts() instanceof Synchronised own
+                ? Objects.requireNonNull(
+                        own.synchroniser().apply(Site.of(site).as(Site.Role.SYNCHRONISER)), "the synchroniser")
+                : null;
+        this.isSwift = synchroniser == null && policy.catchUp().equals(CatchUp.swift());
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new Suspicion(this);
     }

@@ -41,6 +41,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         START,
         RESUME,
         PRESENT,
+        SIGNAL,
         TIMED_OUT,
         SUSPECTED,
         RECONNECTED
@@ -101,6 +102,7 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
                 case START -> begin(content);
                 case RESUME -> restore((Persisted) content);
                 case PRESENT -> presence(from, round, progress);
+                case SIGNAL -> signal(from, round, progress, (Signal) content);
                 case TIMED_OUT -> expire(round);
                 case SUSPECTED -> settleAnew();
                 case RECONNECTED -> resetBackoff();
@@ -127,6 +129,13 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     /** A message came. */
     public void received(int from, int round, SenderStatus progress, Object payload, long time) {
         if (!isFromOther(from)) {
+            return;
+        }
+        if (payload instanceof Signal) {
+            at(time);
+            if (progress == SenderStatus.WORKING || !markDone(from)) {
+                on(Trigger.SIGNAL, from, round, progress, payload);
+            }
             return;
         }
         if (!accepts(round, payload)) {

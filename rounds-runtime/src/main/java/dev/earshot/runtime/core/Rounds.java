@@ -1,5 +1,7 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.policy.CatchUp;
+import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
@@ -36,14 +38,14 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     final ProcessHost<P> host;
     private final Inbox inbox;
     private final Outbound outbound;
-    private final Peers others;
+    final Peers others;
     private final AfterDecision afterwards;
-    private final Timing timing;
+    final Timing timing;
     /** Made when a message first comes before its round. */
     private LaterRounds later;
 
     private Status status = Status.NEW;
-    private long now;
+    long now;
     /** The number of the current round, as the host has it. */
     int current;
     /** The place of the current round in its phase. */
@@ -52,8 +54,21 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** Which code of the author is running. It is set around each call, and a number needs no write barrier. */
     private int running = NONE;
 
+    /** Null without a synchroniser. The default one is made when the process first lags, as it agrees with the rest before. */
+    private Pacing pacing;
+
+    long startedAt;
+
+    /** The timeout that is running, and its end. */
+    private long timeout;
+
+    private long deadline;
+
+    /** The alarm of the synchroniser for which the timer is set instead. */
+    private long alarm = Pacing.NEVER;
+
     private boolean armed;
-    private boolean expired;
+    boolean expired;
     /** Whether others may wonder where this process is: its last round ran out of time. */
     private boolean announce;
     /** Whether anybody was suspected when the machine last looked. It spares each message that question. */
@@ -69,7 +84,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.host = host;
         this.inbox = new Inbox(context.n);
         this.outbound = new Outbound(context.n, context.self.index(), waits(), context.policy.repeat());
-        this.others = new Peers(context.n, context.policy.catchUp());
+        this.others = new Peers(
+                context.n,
+                context.isSwift || context.synchroniser != null ? CatchUp.onFirst() : context.policy.catchUp());
         this.afterwards = new AfterDecision(host.roundsPerPhase(), context.policy.linger());
         this.timing = new Timing(context.timeouts, host.roundsPerPhase());
     }
@@ -95,6 +112,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         timing.clear();
         announce = false;
         coordinatesUntil = 0;
+        pacing = null;
         running = NONE;
         status = Status.NEW;
     }
@@ -145,9 +163,17 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         return round >= 0 && context.types.accepts(round == current ? kind : round % host.roundsPerPhase(), payload);
     }
 
-    void begin(Object input) {
+    private void run() {
         status = Status.RUNNING;
+        startedAt = now;
         noteSuspects();
+        if (context.synchroniser != null) {
+            pacing = new Pacing(this, context.synchroniser);
+        }
+    }
+
+    void begin(Object input) {
+        run();
         running = INIT;
         host.init(input);
         running = NONE;
@@ -159,8 +185,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** What was sent in earlier rounds is computed again from their states, so that it can be repeated. */
     void restore(Persisted kept) {
-        status = Status.RUNNING;
-        noteSuspects();
+        run();
         int round = kept.round() - kept.states().size();
         for (Object[] state : kept.states()) {
             context.protocol.fields().restore(host.process(), state);
@@ -200,6 +225,20 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         others.raiseTarget(round);
         wake(progress, round);
         settle();
+    }
+
+    void signal(int from, int round, SenderStatus progress, Signal signal) {
+        others.isIn(from, round);
+        others.raiseTarget(round);
+        wake(progress, round);
+        if (pacing != null) {
+            pacing.tell(pacer -> pacer.signalled(Pid.of(from), signal.value()));
+        }
+        settle();
+    }
+
+    SenderStatus progress() {
+        return afterwards.progress(current);
     }
 
     private void onTime(int from, SenderStatus progress, Object payload) {
@@ -259,6 +298,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The timer set for the round ran out. */
     void expire(int round) {
+        if (alarm != Pacing.NEVER) {
+            now = Math.max(now, alarm);
+            pacing.wake();
+            settle();
+            return;
+        }
         armed = false;
         timing.ranOut(kind);
         if (afterwards.isQuiet()) {
@@ -266,7 +311,13 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return;
         }
         expired = true;
+        if (pacing != null) {
+            pacing.tell(Synchroniser.Pacer::timedOut);
+        }
         settle();
+        if (context.synchroniser != null && !waits() && current == round) {
+            afterwards.stuck();
+        }
         if (waits() && status == Status.RUNNING && current == round) {
             afterwards.stuck();
             context.counters.repeated++;
@@ -331,6 +382,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (timing.hasExpired()) {
             timing.clear();
             arm();
+            setAlarm();
         }
     }
 
@@ -343,7 +395,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         afterwards.open(current, others.target());
         if (!afterwards.isQuiet()) {
-            send(current >= others.target() || waits());
+            send(current + (context.isSwift ? 1 : 0) >= others.target() || waits() || context.synchroniser != null);
+        }
+        if (pacing != null) {
+            pacing.opened();
         }
     }
 
@@ -359,7 +414,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         if (toOthers) {
             outbound.transmit(effects, afterwards.progress(round));
-            if (announce && !waits() && context.n > 1 && outbound.omitsSome()) {
+            if (announce && context.synchroniser == null && !waits() && context.n > 1 && outbound.omitsSome()) {
                 effects.presence(round, afterwards.progress(round));
             }
         }
@@ -375,7 +430,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             if (cause == null && !hasty) {
                 break;
             }
-            if (left-- == 0 || cause == Cause.ENOUGH && quickLeft-- == 0) {
+            if (left-- == 0
+                    || (cause == Cause.ENOUGH || cause == Cause.TIMEOUT && !expired && context.synchroniser != null)
+                            && quickLeft-- == 0) {
                 context.counters.throttled++;
                 break;
             }
@@ -391,6 +448,26 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (status == Status.RUNNING && !armed) {
             arm();
         }
+        setAlarm();
+    }
+
+    /** The one timer is set for the alarm of the synchroniser if that comes before the timeout. */
+    private void setAlarm() {
+        if (pacing != null && status == Status.RUNNING) {
+            long wanted = pacing.alarm < deadline && !afterwards.isQuiet() ? pacing.alarm : Pacing.NEVER;
+            if (wanted != alarm) {
+                alarm = wanted;
+                effects.setTimer(current, Math.max(1, Math.min(alarm, deadline) - now));
+            }
+        }
+    }
+
+    /** The timeout of this round. The policy is asked once, as it may draw a random number. */
+    long timeout() {
+        if (!armed) {
+            arm();
+        }
+        return timeout;
     }
 
     private Cause reasonToClose() {
@@ -402,15 +479,17 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         boolean enough = allowed && context.sufficiency.isEnough(host, inbox);
         running = NONE;
         if (enough) {
-            return Cause.ENOUGH;
+            return context.synchroniser == null || pacing.closes(true) ? Cause.ENOUGH : null;
         }
         if (!allowed || context.script != null) {
             return null;
         }
-        if (current < others.target()) {
-            return Cause.CATCH_UP;
+        boolean lags = current < others.target();
+        if (lags && pacing == null && context.isSwift) {
+            pacing = new Pacing(this, SwiftPacer::new);
         }
-        return expired ? Cause.TIMEOUT : null;
+        boolean closes = pacing == null ? lags || expired : pacing.closes(false);
+        return !closes ? null : lags ? Cause.CATCH_UP : Cause.TIMEOUT;
     }
 
     /** Whether the round may close since it waits only for suspected processes. */
@@ -476,7 +555,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void arm() {
         armed = true;
-        effects.setTimer(current, timing.nanos(current, kind));
+        alarm = Pacing.NEVER;
+        timeout = timing.nanos(current, kind);
+        deadline = now + timeout;
+        effects.setTimer(current, timeout);
     }
 
     void fail(Throwable cause) {

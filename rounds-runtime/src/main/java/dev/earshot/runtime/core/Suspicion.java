@@ -26,6 +26,7 @@ final class Suspicion {
         boolean allowed = context.protocol.spec().synchrony() == Spec.Synchrony.SAFE_ALWAYS
                 && context.enforced == null
                 && context.script == null
+                && context.synchroniser == null
                 && context.policy.closing().rule() != Closing.Rule.TIMEOUT_ONLY;
         this.horizon = allowed ? (long) n * context.protocol.rounds().size() : 0;
     }

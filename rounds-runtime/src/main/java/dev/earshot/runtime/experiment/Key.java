@@ -94,7 +94,7 @@ public enum Key {
     /** Whether a round may close before that. */
     CLOSE("close", "Whether a round may close before that", "enough", Policies.CLOSINGS),
     /** When a process that is behind closes its round. */
-    CATCH_UP("catch-up", "When a process that is behind closes its round", "first", Policies.CATCH_UPS),
+    CATCH_UP("catch-up", "When a process that is behind closes its round", "swift", Policies.CATCH_UPS),
     /** How instances follow each other. */
     LOAD(
             "load",
@@ -138,14 +138,31 @@ public enum Key {
             "random-numbers",
             "Whether settings have the same random numbers, to be compared in pairs",
             "independent",
-            "independent or shared");
+            "independent or shared"),
+    /** What decides when rounds close. */
+    SYNCHRONISER(
+            "synchroniser",
+            "What closes rounds, in place of catch-up",
+            "default",
+            "default, broadcast, relayed, or class: and the name of a class that implements Synchroniser");
 
     /** Keys whose values may name a class or a file. */
-    static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL, LOSS, LATER_LOSS);
+    static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL, LOSS, LATER_LOSS, SYNCHRONISER);
 
     /** Keys that were added later, and so affect seeds only if they differ from their defaults. */
     private static final Set<Key> LATER_ADDED = EnumSet.of(
-            DUPLICATION, ORDER, BANDWIDTH, ADVERSARY, PARTITION, PAUSE, COMPUTE, CLOCKS, START, JOURNAL, SUSPECT_AFTER);
+            DUPLICATION,
+            ORDER,
+            BANDWIDTH,
+            ADVERSARY,
+            PARTITION,
+            PAUSE,
+            COMPUTE,
+            CLOCKS,
+            START,
+            JOURNAL,
+            SUSPECT_AFTER,
+            SYNCHRONISER);
 
     private final String word;
     private final String what;

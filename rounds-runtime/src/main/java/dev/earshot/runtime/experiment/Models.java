@@ -8,6 +8,8 @@ import dev.earshot.runtime.model.Context;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.notation.UserClass;
+import dev.earshot.runtime.policy.Synchronised;
+import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.nio.file.Path;
@@ -134,6 +136,15 @@ public final class Models {
         return UserClass.isNamedBy(text)
                 ? new UserModels.Policy(own(text, TimeoutPolicy.class))
                 : Policies.timeout(text);
+    }
+
+    TimeoutPolicy synchronised(TimeoutPolicy timeouts, String text) {
+        return switch (text) {
+            case "default" -> timeouts;
+            case "broadcast" -> new Synchronised(timeouts, process -> Synchroniser.broadcast());
+            case "relayed" -> new Synchronised(timeouts, process -> Synchroniser.relayed());
+            default -> new Synchronised(timeouts, own(text, Synchroniser.class)::make);
+        };
     }
 
     /** Whether a model is a user's class or file. */

@@ -12,6 +12,7 @@ import dev.earshot.runtime.faults.Plan;
 import dev.earshot.runtime.notation.NamedValues;
 import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.notation.Spelling;
+import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
@@ -213,7 +214,11 @@ public record Parameters(
             Plan plan = plan(group, network);
             ClockModel speeds = speeds(group);
             String inputs = read(Key.INPUTS, text -> oneOf(text, "different", "equal", "random"));
-            TimeoutPolicy timeout = read(Key.TIMEOUT, models::timeout);
+            TimeoutPolicy timer = read(Key.TIMEOUT, models::timeout);
+            TimeoutPolicy timeout = read(
+                    Key.SYNCHRONISER,
+                    text -> models.synchronised(
+                            timer, UserClass.isNamedBy(text) ? text : oneOf(text, "default", "broadcast", "relayed")));
             Closing closing = read(Key.CLOSE, Policies::closing);
             CatchUp catchUp = read(Key.CATCH_UP, Policies::catchUp);
             Load load = read(Key.LOAD, Reading::load);

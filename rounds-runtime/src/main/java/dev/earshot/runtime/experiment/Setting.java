@@ -77,7 +77,9 @@ public final class Setting {
             if (parameters.design().paired() || !entry.getKey().isInSeed(entry.getValue())) {
                 continue;
             }
-            String text = entry.getKey().word() + "=" + entry.getValue() + "\n";
+            // a file that names no rule keeps its seeds, and so is paired with the former default
+            boolean isSwift = entry.getKey() == Key.CATCH_UP && entry.getValue().equals("swift");
+            String text = entry.getKey().word() + "=" + (isSwift ? "first" : entry.getValue()) + "\n";
             for (int i = 0; i < text.length(); i++) {
                 hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
             }

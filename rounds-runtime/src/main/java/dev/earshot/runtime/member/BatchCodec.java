@@ -5,6 +5,7 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.NullMessage;
+import dev.earshot.runtime.core.Signal;
 import dev.earshot.specs.api.Internal;
 
 /**
@@ -16,6 +17,9 @@ import dev.earshot.specs.api.Internal;
 public final class BatchCodec {
     /** The version of the format. It is the first byte of a frame. */
     private static final int FORM = 1;
+
+    /** The form of frames with signals, and the tag of a signal in them. */
+    private static final int SIGNALS = 2;
 
     private final MessageCodec messages;
     private final ByteWriter out = new ByteWriter();
@@ -31,6 +35,7 @@ public final class BatchCodec {
         out.writeByte(FORM);
         out.writeNumber(batch.size);
         long last = 0;
+        boolean hasSignal = false;
         for (int i = 0; i < batch.size; i++) {
             byte kind = batch.kinds[i];
             out.writeByte(kind);
@@ -41,6 +46,10 @@ public final class BatchCodec {
             }
             if (kind == Batch.TOLD) {
                 messages.writeOutput(batch.payloads[i], out);
+            } else if (batch.payloads[i] instanceof Signal signal) {
+                hasSignal = true;
+                out.writeByte(SIGNALS);
+                out.writeNumber(signal.value());
             } else if (kind < Batch.PRESENT) {
                 boolean nothing = batch.payloads[i] == NullMessage.SENT;
                 out.writeByte(nothing ? 0 : 1);
@@ -49,7 +58,11 @@ public final class BatchCodec {
                 }
             }
         }
-        return out.take();
+        byte[] frame = out.take();
+        if (hasSignal) {
+            frame[0] = SIGNALS;
+        }
+        return frame;
     }
 
     /**
@@ -59,7 +72,8 @@ public final class BatchCodec {
      */
     public Batch read(byte[] frame) {
         ByteReader in = new ByteReader(frame);
-        if (in.readByte() != FORM) {
+        int form = in.readByte();
+        if (form != FORM && form != SIGNALS) {
             throw new MalformedException("it is no frame of this form, " + FORM);
         }
         int size = in.readLength();
@@ -73,7 +87,11 @@ public final class BatchCodec {
             if (kind == Batch.TOLD) {
                 payload = messages.readOutput(in);
             } else if (kind < Batch.PRESENT) {
-                payload = in.readChoice(1) == 0 ? NullMessage.SENT : messages.read(round, in);
+                payload = switch (in.readChoice(form)) {
+                    case 0 -> NullMessage.SENT;
+                    case SIGNALS -> new Signal(in.readNumber());
+                    default -> messages.read(round, in);
+                };
             }
             batch.add(kind, instance, round, payload);
         }

@@ -5,6 +5,7 @@ import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
+import dev.earshot.runtime.core.Signal;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import java.util.function.LongConsumer;
@@ -70,7 +71,8 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
     }
 
     private Object arriving(LiveInstance<P> it, int from, int round, Object sent) {
-        Object arriving = sent == NullMessage.SENT ? sent : environment.arriving(from, round, sent);
+        Object arriving =
+                sent == NullMessage.SENT || sent instanceof Signal ? sent : environment.arriving(from, round, sent);
         if (arriving != sent && it.instance.observer() != null) {
             it.machine.wasSent(from, round, sent);
         }

@@ -25,7 +25,7 @@ public final class Policies {
             "enough, as the algorithm says, all, quorum, more-than(2/3), first(3), coordinator, or timeout-only";
 
     /** The forms of rules for catching up, for messages. */
-    public static final String CATCH_UPS = "first, after(2) or never";
+    public static final String CATCH_UPS = "swift, first, after(2) or never";
 
     private static final List<Closing> NAMED =
             List.of(Closing.ENOUGH, Closing.ALL, Closing.quorum(), Closing.COORDINATOR, Closing.TIMEOUT_ONLY);
@@ -110,7 +110,7 @@ public final class Policies {
         if (call.is("after", 1)) {
             return CatchUp.after(count(call, 0, "senders"));
         }
-        return named(Stream.of(CatchUp.onFirst(), CatchUp.never()), text);
+        return named(Stream.of(CatchUp.swift(), CatchUp.onFirst(), CatchUp.never()), text);
     }
 
     private static <T> T named(Stream<T> all, String text) {

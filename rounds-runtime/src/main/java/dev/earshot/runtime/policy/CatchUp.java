@@ -7,14 +7,21 @@ package dev.earshot.runtime.policy;
  * <p>One sender is enough among processes that follow the algorithm; with f that may lie it takes f + 1 (C. Dragoi, T.
  * Henzinger, D. Zufferey, "PSync", POPL 2016; D. Zufferey et al., "ReSync", OOPSLA 2020).
  *
- * @param senders how many; {@link Integer#MAX_VALUE} means never
+ * @param senders how many; {@link Integer#MAX_VALUE} means never, and one less {@link #swift}
  */
 public record CatchUp(int senders) {
+    private static final int SWIFT = Integer.MAX_VALUE - 1;
+
     /** Checks the number. */
     public CatchUp {
         if (senders < 1) {
             throw new IllegalArgumentException("catch up after " + senders + " senders; at least 1 is needed");
         }
+    }
+
+    /** On the first message from two rounds ahead, or a few message delays after the first of the next round. */
+    public static CatchUp swift() {
+        return new CatchUp(SWIFT);
     }
 
     /** On the first message of a higher round. */
@@ -35,6 +42,11 @@ public record CatchUp(int senders) {
     /** As experiments name it. */
     @Override
     public String toString() {
-        return senders == 1 ? "first" : senders == Integer.MAX_VALUE ? "never" : "after(" + senders + ")";
+        return switch (senders) {
+            case 1 -> "first";
+            case SWIFT -> "swift";
+            case Integer.MAX_VALUE -> "never";
+            default -> "after(" + senders + ")";
+        };
     }
 }

@@ -1,7 +1,9 @@
 package dev.earshot.runtime.policy;
 
+import dev.earshot.runtime.model.Context;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * How rounds are run: what closes them besides the algorithm, how much is kept, how long a process stays when it is
@@ -42,9 +44,9 @@ public record RoundPolicy(
         }
     }
 
-    /** These timeouts; catching up on the first message of a higher round, and moderate bounds. */
+    /** These timeouts; swift rounds, and moderate bounds. */
     public static RoundPolicy of(TimeoutPolicy timeouts) {
-        return new RoundPolicy(timeouts, Closing.ENOUGH, CatchUp.onFirst(), 8, 1 << 16, 64, 3, false);
+        return new RoundPolicy(timeouts, Closing.ENOUGH, CatchUp.swift(), 8, 1 << 16, 64, 3, false);
     }
 
     /** Rounds of one fixed length. */
@@ -54,7 +56,15 @@ public record RoundPolicy(
 
     /** The same with other timeouts. */
     public RoundPolicy withTimeouts(TimeoutPolicy other) {
-        return new RoundPolicy(other, closing, catchUp, ahead, leap, repeat, linger, synchronousAcknowledged);
+        TimeoutPolicy kept = timeouts instanceof Synchronised old && !(other instanceof Synchronised)
+                ? new Synchronised(other, old.synchroniser())
+                : other;
+        return new RoundPolicy(kept, closing, catchUp, ahead, leap, repeat, linger, synchronousAcknowledged);
+    }
+
+    /** The same with a synchroniser, made once for each process. It replaces catching up, and closing on suspicion. */
+    public RoundPolicy withSynchroniser(Function<Context, Synchroniser> maker) {
+        return withTimeouts(new Synchronised(timeouts, Objects.requireNonNull(maker, "maker")));
     }
 
     /** The same with another rule for closing early. */
