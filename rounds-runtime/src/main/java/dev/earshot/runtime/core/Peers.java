@@ -21,6 +21,13 @@ final class Peers {
         this.heard = new int[n];
     }
 
+    /** A copy of the rounds that they have reached. */
+    Peers copy() {
+        Peers copy = new Peers(n, CatchUp.never());
+        System.arraycopy(heard, 0, copy.heard, 0, n);
+        return copy;
+    }
+
     void clear() {
         Arrays.fill(heard, 0);
         doneCount = 0;

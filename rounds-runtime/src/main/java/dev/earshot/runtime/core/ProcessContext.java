@@ -66,6 +66,9 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
 
     final boolean isSwift;
 
+    /** What the timeout policy threw outside any instance, which fails the next one; or null. */
+    RefusedException failure;
+
     private final Context site;
 
     private ProcessContext(Protocol<P> protocol, int n, Pid self, RoundPolicy policy, Script script, Context site) {

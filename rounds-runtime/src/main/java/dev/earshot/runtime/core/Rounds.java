@@ -179,6 +179,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         running = NONE;
         effects.started();
         effects.persist(0);
+        if (context.failure != null) {
+            RefusedException failure = context.failure;
+            context.failure = null;
+            throw failure;
+        }
         open();
         settle();
     }

@@ -23,6 +23,12 @@ final class Timing {
         this.kinds = kinds;
     }
 
+    Timing copy() {
+        Timing copy = new Timing(timeouts, kinds);
+        System.arraycopy(opened, 0, copy.opened, 0, REMEMBERED);
+        return copy;
+    }
+
     void clear() {
         expired = 0;
         asking = false;

@@ -3,6 +3,7 @@ package dev.earshot.runtime.member;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.core.Stragglers;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
     private final Outcomes<P> outcomes;
     private final MachinePool<P> machines;
     private final PastResults archive;
+    final Stragglers stragglers;
     /** The results of instances that have ended here and are not over; null if only the archive keeps results. */
     private final Map<Long, Object> retained;
 
@@ -50,6 +52,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         this.outcomes = outcomes;
         this.machines = new MachinePool<>(context, turn);
         this.archive = archive;
+        this.stragglers = new Stragglers(context);
         this.retained = retains ? new HashMap<>() : null;
     }
 
@@ -177,6 +180,7 @@ final class LiveInstances<P extends RoundProcess<?, ?>> {
         }
         remove(it);
         archive.put(it.number, it.result);
+        stragglers.ended(it.number, it.machine);
         machines.giveBack(it);
     }
 

@@ -104,6 +104,9 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
             }
             return;
         }
+        if (kind < Batch.PRESENT && !(payload instanceof Signal)) {
+            live.stragglers.received(number, from, round, turn.clock());
+        }
         Object result = live.result(number);
         boolean asks = asks(kind);
         if (result != null && asks && context.tells()) {
