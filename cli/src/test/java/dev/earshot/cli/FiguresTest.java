@@ -33,6 +33,42 @@ class FiguresTest {
         timeouts();
     }
 
+    @Test
+    @Tag("slow")
+    void the_gain_of_swift_rounds_is_that_of_the_page() {
+        Figures table = new Figures("swift");
+        for (JsonNode cell : Figures.cells(folder, "swift")) {
+            check(
+                    table,
+                    setting(cell, "protocol"),
+                    setting(cell, "catch-up") + (setting(cell, "loss").equals("0") ? "" : ", 5 % loss"),
+                    mean(cell));
+        }
+        assertThat(faults).containsOnly("");
+    }
+
+    @Test
+    @Tag("medium")
+    void the_costs_of_synchronisers_are_those_of_the_page() {
+        Figures table = new Figures("synchronisers");
+        for (JsonNode cell : Figures.cells(folder, "synchronisers")) {
+            String down = setting(cell, "crash").equals("p0") ? "p0 down: " : "";
+            check(table, setting(cell, "synchroniser"), down + "mean, ms", mean(cell));
+            check(
+                    table,
+                    setting(cell, "synchroniser"),
+                    down + "messages",
+                    number(
+                            "%.0f",
+                            cell.at("/messages_per_decision/p50/estimate").asDouble()));
+        }
+        assertThat(faults).containsOnly("");
+    }
+
+    private static String mean(JsonNode cell) {
+        return number("%.0f", cell.at("/instance_latency_ns/mean/estimate").asDouble() / 1e6);
+    }
+
     private void timeouts(String... options) {
         Figures table = new Figures("timeouts");
         for (JsonNode cell : Figures.cells(folder, "timeouts", options)) {

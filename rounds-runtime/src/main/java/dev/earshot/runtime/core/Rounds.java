@@ -400,7 +400,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         afterwards.open(current, others.target());
         if (!afterwards.isQuiet()) {
-            send(current + (context.isSwift ? 1 : 0) >= others.target() || waits() || context.synchroniser != null);
+            send(current + (context.isSwift ? SwiftPacer.LAG : 0) >= others.target()
+                    || waits()
+                    || context.synchroniser != null);
         }
         if (pacing != null) {
             pacing.opened();

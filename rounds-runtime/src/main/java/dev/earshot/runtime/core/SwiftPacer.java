@@ -4,14 +4,14 @@ import dev.earshot.runtime.policy.Synchroniser;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The default synchroniser. A process that is two rounds behind catches up at once. One that is a single round behind
+ * The default synchroniser. A process that is far behind catches up at once. One that is a round or two behind
  * has probably seen a message overtake another, so it waits a few message delays first (F. Borran, M. Hutle, N. Santos,
  * A. Schiper, "Swift algorithms for repeated consensus", SRDS 2010).
  */
 @NullMarked
 final class SwiftPacer implements Synchroniser.Pacer {
-    /** The time until a process first lags is about two message delays. It waits this many times as long. */
-    private static final int DELAYS = 4;
+    /** The time until a process first lags is at least one message delay. It waits this many times as long. */
+    private static final int DELAYS = 10;
 
     /** For a process that lags from its start, and has measured no delay. */
     private static final long LEAST_NANOS = 1_000_000;
@@ -19,10 +19,17 @@ final class SwiftPacer implements Synchroniser.Pacer {
     /** It waits at most this part of the timeout. */
     private static final int PART = 8;
 
+    /** It waits up to this many rounds behind: others may pass through a round without waiting. */
+    static final int LAG = 2;
+
     private final Synchroniser.Progress progress;
     private long patience;
-    private boolean waits;
-    private boolean hasWaited;
+
+    /** The round of the others when this one began to wait in its current round; else 0. */
+    private int awaited;
+
+    /** Messages of rounds before this one were waited for in vain. */
+    private int overdue;
 
     SwiftPacer(Synchroniser.Progress progress) {
         this.progress = progress;
@@ -30,18 +37,17 @@ final class SwiftPacer implements Synchroniser.Pacer {
 
     @Override
     public void opened() {
-        waits = false;
-        hasWaited = false;
+        awaited = 0;
     }
 
     @Override
     public boolean closes() {
         int lag = progress.highest() - progress.round();
-        if (progress.hasEnough() || progress.hasTimedOut() || lag > 1 || hasWaited) {
+        if (progress.hasEnough() || progress.hasTimedOut() || lag > LAG || progress.round() < overdue) {
             return true;
         }
-        if (lag == 1 && !waits) {
-            waits = true;
+        if (lag > 0 && awaited == 0) {
+            awaited = progress.highest();
             if (patience == 0) {
                 patience = Math.max(LEAST_NANOS, DELAYS * progress.elapsed());
             }
@@ -52,6 +58,6 @@ final class SwiftPacer implements Synchroniser.Pacer {
 
     @Override
     public void woken() {
-        hasWaited = true;
+        overdue = awaited;
     }
 }

@@ -19,7 +19,7 @@ public record CatchUp(int senders) {
         }
     }
 
-    /** On the first message from two rounds ahead, or a few message delays after the first of the next round. */
+    /** A few message delays after the first message of a higher round, or at once from three rounds behind. */
     public static CatchUp swift() {
         return new CatchUp(SWIFT);
     }
