@@ -41,9 +41,9 @@ class ChosenBoundsTest {
 
     @Test
     void a_bound_on_rounds_that_nobody_asked_for_stands_in_the_result() {
-        Ran chosen = earshot("explore FloodMin --n 3");
+        Ran chosen = earshot("explore CentralLock --n 3");
 
-        assertThat(chosen.out()).startsWith("EXPLORED n=3 values=2 rounds=5 ").endsWith(" rounds=5 protocols=1\n");
+        assertThat(chosen.out()).startsWith("EXPLORED n=3 values=1 rounds=5 ").endsWith(" rounds=5 protocols=1\n");
         assertThat(chosen.exit()).isEqualTo(2);
     }
 }

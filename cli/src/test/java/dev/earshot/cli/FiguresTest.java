@@ -58,9 +58,7 @@ class FiguresTest {
                     table,
                     setting(cell, "synchroniser"),
                     down + "messages",
-                    number(
-                            "%.0f",
-                            cell.at("/messages_per_decision/p50/estimate").asDouble()));
+                    number("%.0f", cell.at("/messages/estimate").asDouble()));
         }
         assertThat(faults).containsOnly("");
     }

@@ -29,7 +29,7 @@ class RunCommandTest {
     /** How rounds close and whom processes hear of depends on the threads; everything else is compared. */
     private static String withoutClosings(String text) {
         return text.replaceAll("rounds closed: [0-9]+ .*, 0 by timeout, [0-9]+ to catch up", "rounds closed: …")
-                .replaceAll("(?m)^  (heard-of sets, [^:]*|all decide in a good phase): .*", "  $1: …");
+                .replaceAll("(?m)^  (rounds that satisfied each predicate|all decide in a good phase): .*", "  $1: …");
     }
 
     @Test

@@ -293,6 +293,10 @@ class SurfaceTest {
                     .sorted()
                     .toList()) {
                 Files.readAllLines(list).stream()
+                        // the default rule for catching up has changed, which affects times only
+                        .map(fact -> fact.matches(".*catch-up.* (starts as|default|defaults to) '?first'?")
+                                ? fact.replace("first", "swift")
+                                : fact)
                         .filter(fact -> !facts.contains(fact))
                         .forEach(fact -> missing.add(list.getParent().getFileName() + ": " + fact));
             }

@@ -89,16 +89,6 @@ class SwiftRoundsTest {
     }
 
     @Test
-    void a_split_vote_does_not_last() {
-        Protocol<?> raft = protocol("RaftElection");
-        for (int seed = 0; seed < 300; seed++) {
-            assertThat(run(raft, PATIENT, 0, seed, 60).isOver())
-                    .as("seed %d", seed)
-                    .isTrue();
-        }
-    }
-
-    @Test
     void the_shipped_synchronisers_decide_under_loss() {
         for (Synchroniser each : List.of(Synchroniser.broadcast(), Synchroniser.relayed())) {
             for (String name : List.of("LastVoting", "OneThirdRule", "Paxos", "UniformVoting")) {

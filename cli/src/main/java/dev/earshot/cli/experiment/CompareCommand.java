@@ -13,6 +13,7 @@ import dev.earshot.runtime.experiment.report.Comparison.Compared;
 import dev.earshot.runtime.experiment.report.Criterion;
 import dev.earshot.runtime.experiment.report.LatencyText;
 import dev.earshot.runtime.experiment.report.Summary;
+import dev.earshot.runtime.experiment.run.Origin;
 import dev.earshot.runtime.notation.Nearest;
 import dev.earshot.runtime.statistics.Statistic;
 import java.nio.file.Path;
@@ -61,6 +62,10 @@ final class CompareCommand extends Question {
             description = "A key in which the two may differ, such as engine or timeout; may be given several times.")
     List<Key> ignored = List.of();
 
+    private boolean hasRule(Console console, String rule) {
+        return Stream.of(first, second).anyMatch(it -> Origin.has(console.resolve(it), Key.CATCH_UP, rule));
+    }
+
     @Override
     protected Answer answer(Console console) {
         Comparison comparison;
@@ -68,6 +73,13 @@ final class CompareCommand extends Question {
             Set<Key> keys = EnumSet.noneOf(Key.class);
             keys.addAll(ignored);
             comparison = Comparison.of(console.resolve(first), console.resolve(second), keys);
+            if (comparison.settings().isEmpty()
+                    && hasRule(console, "first")
+                    && hasRule(console, "swift")
+                    && keys.add(Key.CATCH_UP)) {
+                console.err().println("note: catch-up: first, the default until 0.4.0, is compared with swift");
+                comparison = Comparison.of(console.resolve(first), console.resolve(second), keys);
+            }
         } catch (IllegalArgumentException e) {
             throw new InputException(e.getMessage(), e);
         }

@@ -32,7 +32,8 @@ class ApiTest {
     }
 
     /** Words in the documents that name a type of the JDK or of an algorithm, and an internal type by chance. */
-    private static final Set<String> HOMONYMS = Set.of("Flow", "Leaf", "Message", "Path", "Unreadable", "View");
+    private static final Set<String> HOMONYMS =
+            Set.of("Stage", "Flow", "Leaf", "Message", "Path", "Unreadable", "View");
 
     /**
      * Records that have other components than in 20329b77, with its constructors and accessors. Only a record pattern

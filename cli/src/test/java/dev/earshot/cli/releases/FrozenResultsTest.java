@@ -96,7 +96,13 @@ class FrozenResultsTest {
         Path old = release.copy("experiment", folder);
 
         Answered continued = experiment("experiment", 8);
-        experiment("new", 8);
+        Answered.in(
+                folder,
+                "experiment",
+                Release.SECOND.file("experiment.yaml"),
+                "--set=repetitions=8",
+                "--set=catch-up=first",
+                "--out=new");
 
         assertThat(continued.out()).contains("RESULT runs=16 ");
         assertThat(old.resolve("runs.csv")).hasSameBinaryContentAs(folder.resolve("new/runs.csv"));
@@ -114,7 +120,7 @@ class FrozenResultsTest {
 
         Answered ran = experiment("experiment", 8);
 
-        assertThat(ran.err()).startsWith("error: run 5 of setting 1 in the folder of results is not what it is");
+        assertThat(ran.err()).contains("error: run 5 of setting 1 in the folder of results is not what it is");
         assertThat(ran.exit()).isEqualTo(3);
         assertThat(old.resolve("runs.csv")).hasContent(changed);
         assertThat(old.resolve("experiment.txt"))

@@ -62,8 +62,7 @@ public final class RaftElection extends DecidingProcess<Boolean, RaftElection.Le
 
         @Override
         public boolean enough(Mailbox<Leader> in) {
-            // after a split vote, a candidate that closed on its own message would never hear of a newer term
-            return in.exists(candidate -> candidate.term() > term || phase() == 0);
+            return in.exists(candidate -> candidate.term() >= term);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.policy.Signal;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.Pid;

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.policy.Signal;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;

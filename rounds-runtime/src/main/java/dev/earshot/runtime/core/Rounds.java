@@ -1,6 +1,8 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.CatchUp;
+import dev.earshot.runtime.policy.Signal;
+import dev.earshot.runtime.policy.SwiftPacer;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Outbox.Outgoing;

@@ -94,7 +94,7 @@ public enum Key {
     /** Whether a round may close before that. */
     CLOSE("close", "Whether a round may close before that", "enough", Policies.CLOSINGS),
     /** When a process that is behind closes its round. */
-    CATCH_UP("catch-up", "When a process that is behind closes its round", "swift", Policies.CATCH_UPS),
+    CATCH_UP("catch-up", "When a process that is behind closes its round", "swift", "swift, " + Policies.CATCH_UPS),
     /** How instances follow each other. */
     LOAD(
             "load",

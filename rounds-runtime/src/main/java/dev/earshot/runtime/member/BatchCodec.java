@@ -5,7 +5,7 @@ import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.NullMessage;
-import dev.earshot.runtime.core.Signal;
+import dev.earshot.runtime.policy.Signal;
 import dev.earshot.specs.api.Internal;
 
 /**

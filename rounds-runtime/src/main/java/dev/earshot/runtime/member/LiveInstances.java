@@ -3,7 +3,7 @@ package dev.earshot.runtime.member;
 import dev.earshot.runtime.core.End;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.ProcessFailure;
-import dev.earshot.runtime.core.Stragglers;
+import dev.earshot.runtime.core.Timing.Stragglers;
 import dev.earshot.specs.RoundProcess;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import dev.earshot.runtime.core.NullMessage;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RoundMachine;
 import dev.earshot.runtime.core.SenderStatus;
-import dev.earshot.runtime.core.Signal;
+import dev.earshot.runtime.policy.Signal;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import java.util.function.LongConsumer;

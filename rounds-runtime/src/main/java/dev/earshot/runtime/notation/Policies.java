@@ -25,7 +25,7 @@ public final class Policies {
             "enough, as the algorithm says, all, quorum, more-than(2/3), first(3), coordinator, or timeout-only";
 
     /** The forms of rules for catching up, for messages. */
-    public static final String CATCH_UPS = "swift, first, after(2) or never";
+    public static final String CATCH_UPS = "first, after(2) or never";
 
     private static final List<Closing> NAMED =
             List.of(Closing.ENOUGH, Closing.ALL, Closing.quorum(), Closing.COORDINATOR, Closing.TIMEOUT_ONLY);
@@ -104,7 +104,7 @@ public final class Policies {
         return named(NAMED.stream(), text);
     }
 
-    /** When a process that is behind closes its round, in one of the forms of {@link #CATCH_UPS}. */
+    /** When a process that is behind closes its round: {@code swift}, or one of {@link #CATCH_UPS}. */
     public static CatchUp catchUp(String text) {
         NamedValues call = NamedValues.of(text);
         if (call.is("after", 1)) {

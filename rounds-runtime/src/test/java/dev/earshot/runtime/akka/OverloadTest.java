@@ -6,6 +6,7 @@ import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.MemberMachine;
+import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Protocol;
@@ -45,7 +46,7 @@ class OverloadTest {
         List<BehaviorTestKit<MemberCommand<ToyLastVoting<Integer>>>> actors = new ArrayList<>();
         try (Alarm alarm = new Alarm()) {
             for (int p = 0; p < 3; p++) {
-                RoundPolicy policy = RoundPolicy.timeout(Duration.ofNanos(1));
+                RoundPolicy policy = RoundPolicy.timeout(Duration.ofNanos(1)).withCatchUp(CatchUp.onFirst());
                 members.add(MemberMachine.builder(ProcessContext.of(PROTOCOL, 3, Pid.of(p), policy), mailboxes.from(p))
                         .faults(faults.from(Pid.of(p), 3))
                         .timersPerTick(timersPerTick)

@@ -41,7 +41,8 @@ import org.junit.jupiter.api.Test;
 
 /** What an implementation of rounds owes the reduction to lock-step, one sentence each. Times are in nanoseconds. */
 class RoundMachineTest {
-    private static final RoundPolicy POLICY = RoundPolicy.timeout(Duration.ofNanos(100));
+    private static final RoundPolicy POLICY =
+            RoundPolicy.timeout(Duration.ofNanos(100)).withCatchUp(CatchUp.onFirst());
     private static final Protocol<ToyOneThirdRule<Integer>> ONE_THIRD =
             Protocol.of(() -> new ToyOneThirdRule<Integer>());
     private static final Protocol<ToyLastVoting<Integer>> LAST_VOTING = Protocol.of(() -> new ToyLastVoting<Integer>());

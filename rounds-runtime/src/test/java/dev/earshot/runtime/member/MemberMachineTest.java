@@ -327,7 +327,8 @@ class MemberMachineTest {
         faults.loss(0.3).repetition(0.3).delay(Delay.uniform(Duration.ZERO, Duration.ofMillis(12)));
         group(5, POLICY);
         List<Told> all = new ArrayList<>();
-        for (long number = 1; number <= 100; number++) {
+        // no more than the archive holds, from which a latecomer is told
+        for (long number = 1; number <= 64; number++) {
             Told told = new Told(5);
             told.recorder = new Recorder<>(PROTOCOL, List.of(0, 1, 2, 3, 4));
             for (int p = 0; p < 5; p++) {

@@ -234,7 +234,7 @@ class SimulatedConformanceTest {
                 3:true@244323970 true@408940264 true@167323970 true@165437082 messages 232 late 80
                 4:- - - - messages 143 late 47
                 5:false@22016700 false@22016700 false@22016700 false@22016700 messages 144 late 30
-                6ae82a527eb2aa52c956c8f1377ea9d3e0e965cdedc0036d9275d791d7379d75""");
+                abb3267c126452fd3419fea712fe713c057b3337ed9cdb022020ece162e9baf0""");
     }
 
     @Test

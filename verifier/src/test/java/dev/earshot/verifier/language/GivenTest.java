@@ -137,7 +137,7 @@ class GivenTest {
                 "it is early, and all begin with the same",
                 g -> g.round() == 0 && g.forAll(p -> g.alive(p) && g.forAll(q -> p.x == q.x))));
 
-        assertThat(explored(asking, true)).isEqualTo(ClaimResult.Outcome.NOT_REFUTED);
+        assertThat(explored(asking, true)).isEqualTo(ClaimResult.Outcome.HOLDS);
     }
 
     private static ClaimResult.Outcome explored(Protocol<?> protocol, boolean reduced) {
@@ -153,7 +153,8 @@ class GivenTest {
     void runs_that_begin_otherwise_are_not_explored() {
         for (boolean reduced : List.of(true, false)) {
             assertThat(explored(NOTHING, reduced)).isEqualTo(ClaimResult.Outcome.REFUTED);
-            assertThat(explored(SAME, reduced)).isEqualTo(ClaimResult.Outcome.NOT_REFUTED);
+            assertThat(explored(SAME, reduced))
+                    .isEqualTo(reduced ? ClaimResult.Outcome.HOLDS : ClaimResult.Outcome.NOT_REFUTED);
             assertThat(explored(IMPOSSIBLE, reduced)).isEqualTo(ClaimResult.Outcome.UNDECIDED);
         }
     }

@@ -208,7 +208,7 @@ final class GroupFile {
         RoundPolicy policy = RoundPolicy.of(
                         notation("timeout", Policies.USUAL_TIMEOUT, Policies::timeout, Policies.TIMEOUTS))
                 .withClosing(notation("close", "enough", Policies::closing, Policies.CLOSINGS))
-                .withCatchUp(notation("catch-up", "swift", Policies::catchUp, Policies.CATCH_UPS));
+                .withCatchUp(notation("catch-up", "swift", Policies::catchUp, "swift, " + Policies.CATCH_UPS));
         return section.hasPath("synchronous") && section.getBoolean("synchronous")
                 ? policy.acknowledgingSynchrony()
                 : policy;

@@ -1,15 +1,18 @@
-package dev.earshot.runtime.core;
+package dev.earshot.runtime.policy;
 
-import dev.earshot.runtime.policy.Synchroniser;
+import dev.earshot.specs.api.Internal;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * The default synchroniser. A process that is far behind catches up at once. One that is a round or two behind
  * has probably seen a message overtake another, so it waits a few message delays first (F. Borran, M. Hutle, N. Santos,
  * A. Schiper, "Swift algorithms for repeated consensus", SRDS 2010).
+ *
+ * @hidden
  */
+@Internal
 @NullMarked
-final class SwiftPacer implements Synchroniser.Pacer {
+public final class SwiftPacer implements Synchroniser.Pacer {
     /** The time until a process first lags is at least one message delay. It waits this many times as long. */
     private static final int DELAYS = 10;
 
@@ -20,7 +23,7 @@ final class SwiftPacer implements Synchroniser.Pacer {
     private static final int PART = 8;
 
     /** It waits up to this many rounds behind: others may pass through a round without waiting. */
-    static final int LAG = 2;
+    public static final int LAG = 2;
 
     private final Synchroniser.Progress progress;
     private long patience;
@@ -28,10 +31,10 @@ final class SwiftPacer implements Synchroniser.Pacer {
     /** The round of the others when this one began to wait in its current round; else 0. */
     private int awaited;
 
-    /** Messages of rounds before this one were waited for in vain. */
+    /** Messages of rounds before this one are not waited for. */
     private int overdue;
 
-    SwiftPacer(Synchroniser.Progress progress) {
+    public SwiftPacer(Synchroniser.Progress progress) {
         this.progress = progress;
     }
 
@@ -43,7 +46,10 @@ final class SwiftPacer implements Synchroniser.Pacer {
     @Override
     public boolean closes() {
         int lag = progress.highest() - progress.round();
-        if (progress.hasEnough() || progress.hasTimedOut() || lag > LAG || progress.round() < overdue) {
+        if (lag > LAG) {
+            overdue = progress.highest();
+        }
+        if (progress.hasEnough() || progress.hasTimedOut() || progress.round() < overdue) {
             return true;
         }
         if (lag > 0 && awaited == 0) {

@@ -1,4 +1,4 @@
-package dev.earshot.runtime.core;
+package dev.earshot.runtime.policy;
 
 import dev.earshot.specs.api.Internal;
 import org.jspecify.annotations.NullMarked;
