@@ -5,6 +5,7 @@ import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.MailboxOperator.Tie;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -38,6 +39,7 @@ public final class ClosedForms {
     private final Picks forward;
     private final Picks backward;
     private final List<Recurrence> all;
+    private final Map<Recurrence, Term> somePoint = new LinkedHashMap<>();
     private final Set<Function> constants = new HashSet<>();
     private final Map<Function, Form> forms = new HashMap<>();
     private final Map<Function, Term> increments = new HashMap<>();
@@ -58,6 +60,7 @@ public final class ClosedForms {
                 each -> each.withStep(Recurrence.in(constant, each.step())).pointwise(recurrences));
         do {
             open().forEach(this::tryTotal);
+            List.copyOf(all).forEach(this::flagStart);
             open().stream()
                     .sorted(Comparator.comparingInt(each -> -closure(each).size()))
                     .forEach(this::trySelection);
@@ -129,6 +132,19 @@ public final class ClosedForms {
         return Recurrence.in(Recurrence.state(Recurrence.among(all, term), this::before), term);
     }
 
+    /** The term before one particular iteration in an unknown order, with a free choice of what the earlier ones have left. */
+    public Term atSomePoint(Term term) {
+        if (somePoint.isEmpty() && isOpen(term)) {
+            List<Domain> unknowns = new ArrayList<>();
+            Map<Recurrence, Term> state = reachable(unknowns);
+            Map<Var, Term> chosen = new HashMap<>();
+            unknowns.forEach(each -> chosen.putAll(Subterms.binding(
+                    each.variables(), forward.independent().first(each, List.<Term>copyOf(each.variables())))));
+            state.forEach((each, value) -> somePoint.put(each, Rewriting.substitute(value, chosen)));
+        }
+        return before(Recurrence.in(somePoint, term));
+    }
+
     private Term before(Recurrence recurrence) {
         Form form = form(recurrence);
         if (constants.contains(recurrence.symbol())) {
@@ -157,16 +173,16 @@ public final class ClosedForms {
      * Includes the state before the current iteration, for some values of new variables. A recurrence is left out if
      * nothing is known of it.
      *
-     * @param unknowns receives those variables
+     * @param unknowns receives those variables, with their ranges
      */
-    public Map<Recurrence, Term> reachable(List<Var> unknowns) {
+    public Map<Recurrence, Term> reachable(List<Domain> unknowns) {
         Map<Function, Term> values = new HashMap<>();
         for (Selection selection :
                 selections.values().stream().flatMap(Optional::stream).toList()) {
             // each key of a map has a winner of its own
             if (selection.alone().keySet().stream().allMatch(each -> each.keys().isEmpty())) {
                 Domain.Restated winner = domain.where(selection.eligible()).another();
-                unknowns.addAll(winner.domain().variables());
+                unknowns.add(winner.domain().with(winner.of(domain.member())).ordered(Ranking.UNKNOWN));
                 Term isWon = Terms.and(winner.domain().member(), Terms.not(domain.same(Map.of(), winner.values())));
                 selection
                         .heldBy(winner)
@@ -178,12 +194,12 @@ public final class ClosedForms {
                 all, each -> values.computeIfAbsent(each.symbol(), symbol -> reachable(each, unknowns)));
     }
 
-    private Term reachable(Recurrence recurrence, List<Var> unknowns) {
+    private Term reachable(Recurrence recurrence, List<Domain> unknowns) {
         if (!domain.isOrdered()
                 && recurrence.keys().isEmpty()
                 && recurrence.step().sort() == Sort.BOOL) {
             Var flag = Var.fresh("flag", Sort.BOOL);
-            unknowns.add(flag);
+            unknowns.add(new Domain(List.of(flag), Literal.TRUE, List.of(), Ranking.UNKNOWN));
             return flag;
         }
         return tryBefore(recurrence);
@@ -236,6 +252,37 @@ public final class ClosedForms {
                 }
             }
         }
+    }
+
+    /** Code that only asks whether a counter has started reads a flag instead, which can be part of a selection. */
+    private void flagStart(Recurrence counter) {
+        Term increment = increments.get(counter.symbol());
+        Function symbol = Function.of(counter.symbol().name() + " has started", List.of(), Sort.BOOL, Role.UNSPECIFIED);
+        Term zero = Terms.integer(0);
+        if (increment == null
+                || increment.sort() != Sort.INT
+                || !counter.keys().isEmpty()
+                || !counter.guard().equals(Literal.TRUE)
+                || forms.containsKey(symbol)
+                || open().isEmpty()
+                || !Validity.follows(domain.member(), Terms.le(zero, increment))) {
+            return;
+        }
+        Term isAtStart = Terms.eq(counter.current(), counter.initial());
+        Term isBeyond = Terms.lt(counter.initial(), counter.current());
+        Term flag = Terms.apply(symbol);
+        all.replaceAll(each -> isSolved(each)
+                ? each
+                : each.withStep(Rewriting.rewrite(
+                        each.step(),
+                        part -> part.equals(isBeyond)
+                                ? flag
+                                : part.equals(isAtStart) || part.equals(Terms.not(isBeyond))
+                                        ? Terms.not(flag)
+                                        : part)));
+        all.add(new Recurrence(
+                symbol, List.of(), Literal.TRUE, Literal.FALSE, Terms.or(flag, Terms.lt(zero, increment))));
+        tryTotal(all.get(all.size() - 1));
     }
 
     private Optional<Selection> selection(List<Recurrence> group) {

@@ -3,8 +3,10 @@ package dev.earshot.verifier.bytecode.iteration;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.values.Path;
+import dev.earshot.verifier.bytecode.values.Run;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -17,15 +19,30 @@ final class Cursors {
     /** With the elements of the loops and lambdas around the place where it was made, and the heap there. */
     private record Unused(Val source, List<Var> within, Map<Object, Val> heap) {}
 
+    /** All elements but the first. */
+    private record Rest(Val source) implements Sources.Lazy {
+        @Override
+        public List<Run> runs(Call now) {
+            return Sequences.slice(now, Sources.runs(now, source), index -> Terms.lt(Terms.integer(0), index));
+        }
+    }
+
     private Cursors() {}
 
     static Val open(Call call, Class<?> type, Val source) {
         Val cursor = new Val.Opaque(type, call.machine().number());
+        hold(call, cursor, source);
+        return cursor;
+    }
+
+    private static void hold(Call call, Val cursor, Val source) {
         Map<Object, Val> heap = new LinkedHashMap<>(call.heap());
         heap.keySet().removeIf(Val.Opaque.class::isInstance);
         call.heap()
-                .put(cursor, new Val.Opaque(type, new Unused(source, call.path().elements(), heap)));
-        return cursor;
+                .put(
+                        cursor,
+                        new Val.Opaque(
+                                Iterator.class, new Unused(source, call.path().elements(), heap)));
     }
 
     /** The state of an iterator within an iteration. */
@@ -70,7 +87,18 @@ final class Cursors {
 
     private static Val next(Call call) {
         Val source = take(call, call.argument(0));
-        return current(source).orElseGet(() -> Sequences.requireFirst(call, Sources.runs(call, source)));
+        if (current(source).isPresent()) {
+            return current(source).get();
+        }
+        List<Run> runs = Sources.runs(call, source);
+        Val first = Sequences.requireFirst(call, runs);
+        if (runs.stream()
+                        .allMatch(
+                                run -> run.domain().isOrdered() && run.domain().isOfProcesses())
+                && !(source instanceof Val.Opaque view && view.content() instanceof Rest)) {
+            hold(call, call.argument(0), Sources.view(Iterable.class, new Rest(source)));
+        }
+        return first;
     }
 
     private static Optional<Val> current(Val source) {

@@ -29,6 +29,7 @@ import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +152,16 @@ final class Fold {
             Val old = entry.getValue();
             Val now = next(step, key);
             Accumulator known = accumulators.get(key);
+            if (key instanceof Val.Cell cell
+                    && old instanceof Val.Sequence list
+                    && now instanceof Val.Sequence later
+                    && Collections.indexOfSubList(later.runs(), list.runs()) != 0) {
+                // a list that is not only appended to needs a length and indices
+                lists.remove(key);
+                before.put(key, new Val.Data(Store.keyed(call, cell).from(Datum.Origin.of(cell.type()))));
+                isWider = true;
+                continue;
+            }
             if (now.equals(old)
                     || old == Val.Unset.UNSET
                     || old instanceof Val.Clash
@@ -227,7 +238,7 @@ final class Fold {
     /** The loop is left at the first element that leaves it in the state that the earlier ones have built. */
     private Map<FlowNode, Loop.Way> exits(Loop.Outcome step, ClosedForms forms, Term leaves, Term isLeft) {
         UnaryOperator<Term> atExit = term -> {
-            Term own = forms.before(term);
+            Term own = domain.isOrdered() ? forms.before(term) : forms.atSomePoint(term);
             return domain.varies(own)
                     ? picks.first(domain.where(forms.before(leaves)), List.of(own))
                             .get(0)
@@ -272,8 +283,10 @@ final class Fold {
             return;
         }
         defined.subList(mark.defined(), defined.size()).clear();
-        List<Var> unknowns = new ArrayList<>();
-        Map<Recurrence, Term> reachable = forms.reachable(unknowns);
+        List<Domain> ranges = new ArrayList<>();
+        Map<Recurrence, Term> reachable = forms.reachable(ranges);
+        List<Var> unknowns =
+                ranges.stream().flatMap(each -> each.variables().stream()).toList();
         Map<Object, Val> state = symbolic();
         accumulators.forEach((key, each) ->
                 state.put(key, Substitutions.map(each.value, term -> Recurrence.in(reachable, term))));

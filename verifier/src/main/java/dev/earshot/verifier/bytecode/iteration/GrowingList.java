@@ -14,7 +14,7 @@ import java.util.function.UnaryOperator;
 /** A list to which a loop appends. */
 record GrowingList(List<Run> initial) {
     private static final String ONLY_APPEND =
-            "a loop reads or clears the list that it fills; collect in a Set, or use a second loop";
+            "a loop reads the list that it fills; collect in a Set, or use a second loop";
 
     /** Stands for what earlier iterations have appended. */
     private static final Run EARLIER = Run.of(Literal.TRUE, new Val.Clash(ONLY_APPEND));

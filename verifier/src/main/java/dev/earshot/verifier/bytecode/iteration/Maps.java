@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /** The methods of sets and maps. That no key or value is null is an obligation. */
@@ -70,6 +71,7 @@ final class Maps {
                 Store.write(call, self, new Val.Data(keyed.with(Literal.FALSE, keyed.value())));
                 yield Val.Poison.WORD;
             }
+            case "replaceAll/1" -> replaceAll(call, apart(Store.shallow(call, self)));
             case "removeIf/1" -> removeIf(call, new View(self, "keySet"));
             case "keySet/0", "values/0", "entrySet/0" ->
                 Sources.view(method.getReturnType(), new View(self, call.name()));
@@ -153,6 +155,25 @@ final class Maps {
                         ? keyed.value()
                         : new Datum.Product(Map.Entry.class, List.of(keyed.key(), keyed.value()));
         return new Run(new Domain(keyed.variables(), keyed.has(), List.of(), order), new Val.Data(element));
+    }
+
+    private static Val replaceAll(Call call, Datum.Keyed map) {
+        Val function = call.nonNull(1);
+        Datum value = map.extent().equals(Literal.FALSE)
+                ? map.value()
+                : Sequences.purely(
+                        call,
+                        run(map, "keySet").domain(),
+                        inner -> inner.datum(present(
+                                inner,
+                                inner.applied(
+                                        BiFunction.class,
+                                        function,
+                                        inner.path(),
+                                        new Val.Data(map.key()),
+                                        new Val.Data(map.value())))));
+        Store.write(call, call.argument(0), new Val.Data(apart(map.with(map.extent(), value))));
+        return Val.Poison.WORD;
     }
 
     static Val removeIf(Call call, View view) {

@@ -106,6 +106,26 @@ public final class CollectorsModel {
         };
     }
 
+    static <T> Function<Stream<T>, Map<Boolean, List<T>>> partitioningBy(Predicate<T> test) {
+        return partitioningBy(test, toList());
+    }
+
+    static <T, R> Function<Stream<T>, Map<Boolean, R>> partitioningBy(
+            Predicate<T> test, Function<Stream<T>, R> downstream) {
+        return stream -> {
+            List<T> all = stream.toList();
+            // within a stage, the downstream collector is checked to have no effects
+            return Stream.of(true)
+                    .map(once -> Map.of(
+                            false,
+                            downstream.apply(all.stream().filter(test.negate())),
+                            true,
+                            downstream.apply(all.stream().filter(test))))
+                    .findFirst()
+                    .orElseThrow();
+        };
+    }
+
     static <T, K, V> Function<Stream<T>, Map<K, V>> toMap(Function<T, K> key, Function<T, V> value) {
         return toMap(key, value, (a, b) -> {
             throw new IllegalStateException();

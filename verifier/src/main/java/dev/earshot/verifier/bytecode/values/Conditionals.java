@@ -75,6 +75,11 @@ public final class Conditionals {
     private static Val cases(Term condition, Val a, Val b) {
         Val.Cases left = asCases(a);
         Val.Cases right = asCases(b);
+        if (left != null && left.signOnly() && right == null) {
+            right = sign(b);
+        } else if (right != null && right.signOnly() && left == null) {
+            left = sign(a);
+        }
         if (left == null || right == null) {
             Term first = Numbers.asInt(a);
             Term second = Numbers.asInt(b);
@@ -91,6 +96,14 @@ public final class Conditionals {
             }
         }
         return new Val.Cases(joined, left.signOnly() || right.signOnly());
+    }
+
+    private static Val.Cases sign(Val value) {
+        Term number = Numbers.asInt(value);
+        Term zero = Terms.integer(0);
+        return number == null
+                ? null
+                : Numbers.comparison(Terms.lt(number, zero), Terms.eq(number, zero), Terms.lt(zero, number), true);
     }
 
     private static Val.Cases asCases(Val value) {
