@@ -51,6 +51,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -152,6 +153,10 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         Var p = Var.fresh("p", Sort.PID);
         machine.target = new Target(Target.Kind.INIT, Optional.of(p), null, null);
         Map<Object, Val> heap = model.parameters().isEmpty() ? model.constructed() : constructor(p);
+        if (model.hasCollections()
+                && Arrays.stream(fieldsOf(protocol.make())).anyMatch(machine.constants::holdsOwned)) {
+            throw new Unreadable("two processes start with the same mutable object; make a new one for each");
+        }
         Val.Process process = process(p, new View(Tense.NOW, Terms.integer(0), 0, false));
         Val input = model.input()
                 .<Val>map(layout -> new Val.Data(layout.read(p, Tense.NOW)))
@@ -240,6 +245,12 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                 && IntStream.range(0, one.components().size())
                         .allMatch(i -> areSame(
                                 one.components().get(i), two.components().get(i), parameters));
+    }
+
+    private Object[] fieldsOf(P process) {
+        return protocol.fields().fields().stream()
+                .map(field -> value(field, process))
+                .toArray();
     }
 
     private boolean isVariable(Field field) {

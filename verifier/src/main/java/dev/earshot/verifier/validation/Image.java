@@ -1,7 +1,7 @@
 package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.PidMap;
-import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
@@ -39,11 +39,13 @@ record Image(Class<?> type, List<@Nullable Object> parts) {
             }
             return ofParts(Datum.Origin.of(value.getClass()).family(), parts);
         }
-        if (!(value instanceof Record) || value instanceof Image) {
+        if (value == null
+                || !(value instanceof Record || Kind.of(value.getClass()) == Kind.OBJECT)
+                || value instanceof Image) {
             return value;
         }
         List<@Nullable Object> parts = new ArrayList<>();
-        for (Object part : RecordClass.of(value.getClass()).parts(value)) {
+        for (Object part : Parts.of(value)) {
             parts.add(of(part));
         }
         return new Image(value.getClass(), parts);
@@ -65,7 +67,7 @@ record Image(Class<?> type, List<@Nullable Object> parts) {
     public String toString() {
         StringJoiner text = new StringJoiner(", ", type.getSimpleName() + "[", "]");
         for (int i = 0; i < parts.size(); i++) {
-            text.add(RecordClass.of(type).name(i) + "=" + parts.get(i));
+            text.add(Parts.name(type, i) + "=" + parts.get(i));
         }
         return text.toString();
     }

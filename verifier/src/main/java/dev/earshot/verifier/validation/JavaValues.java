@@ -5,7 +5,9 @@ import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -89,7 +91,7 @@ public final class JavaValues {
             write(maybe.content(), content == null ? ANYTHING : content, at, moment, filling, builder);
         } else if (layout instanceof Layout.Product product) {
             for (int i = 0; i < product.components().size(); i++) {
-                Object part = isOpen ? ANYTHING : RecordClass.of(product.type()).get(object, i);
+                Object part = isOpen ? ANYTHING : Parts.of(object)[i];
                 write(product.components().get(i), part, at, moment, filling, builder);
             }
         } else if (layout instanceof Layout.Choice choice) {
@@ -259,7 +261,12 @@ public final class JavaValues {
                 List<Object> parts = new ArrayList<>();
                 for (Datum part : product.components()) {
                     // code sees a short as an int, and may give an int for a long
-                    Class<?> declared = RecordClass.of(product.type()).erasure(parts.size());
+                    Class<?> declared = product.type().isRecord()
+                            ? RecordClass.of(product.type()).erasure(parts.size())
+                            : ObjectClass.of(product.type())
+                                    .fields()
+                                    .get(parts.size())
+                                    .getType();
                     parts.add(
                             declared.isPrimitive() && part instanceof Datum.Atom atom
                                     ? object(values.apply(atom.term(), Map.of()), declared, elements)
@@ -348,6 +355,9 @@ public final class JavaValues {
     }
 
     private static Object made(Class<?> type, List<Object> parts, BiPredicate<Object, Object> differ) {
+        if (!type.isRecord()) {
+            return ObjectClass.of(type).make(parts.toArray());
+        }
         try {
             return RecordClass.of(type).makeExactly(parts.toArray(), differ);
         } catch (RecordClass.Rejected e) {

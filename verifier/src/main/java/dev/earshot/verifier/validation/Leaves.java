@@ -3,7 +3,6 @@ package dev.earshot.verifier.validation;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
-import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.transition.Layout;
@@ -35,11 +34,7 @@ final class Leaves {
             visitor.accept(plain.function().result(), object);
         } else if (layout instanceof Layout.Product product) {
             for (int i = 0; i < product.components().size(); i++) {
-                visit(
-                        product.components().get(i),
-                        RecordClass.of(product.type()).get(object, i),
-                        n,
-                        visitor);
+                visit(product.components().get(i), Parts.of(object)[i], n, visitor);
             }
         } else if (layout instanceof Layout.Choice choice) {
             choice.cases().stream()

@@ -4,6 +4,7 @@ import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.slots.Slots;
+import dev.earshot.specs.types.Kind;
 import dev.earshot.verifier.resolution.Resolution;
 import dev.earshot.verifier.resolution.Unresolved;
 import dev.earshot.verifier.transition.CodePlace;
@@ -267,6 +268,15 @@ public final class ClassFiles {
                         TreeMap.class,
                         EnumMap.class)
                 .contains(type);
+    }
+
+    /** Whether it is a named class of the author that is no record, and whose objects a process can own. */
+    public static boolean isHelper(Class<?> type) {
+        return !type.isArray()
+                && !isOfJdk(type)
+                && !isOurs(type)
+                && !type.isAnonymousClass()
+                && Kind.of(type) == Kind.OBJECT;
     }
 
     /** Whether the reader reads the class in place of one of the JDK. */

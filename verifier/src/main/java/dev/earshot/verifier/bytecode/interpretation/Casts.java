@@ -58,8 +58,29 @@ public final class Casts {
         return Literal.of(type.isAssignableFrom(known));
     }
 
+    /** Whether it is an object of one of the author's classes that is no record. */
+    public static boolean isHelper(Val value) {
+        return helper(value) != null;
+    }
+
+    private static Class<?> helper(Val value) {
+        if (value instanceof Val.Either either) {
+            Class<?> one = helper(either.then());
+            return one == helper(either.otherwise()) ? one : null;
+        }
+        Class<?> type = value instanceof Val.Cell cell
+                ? cell.type()
+                : value instanceof Val.Data data && data.datum() instanceof Datum.Product product
+                        ? product.type()
+                        : null;
+        return type != null && !type.isRecord() && ClassFiles.isHelper(type) ? type : null;
+    }
+
     /** The interface of an object that the library gives, whose class is its own affair; null otherwise. */
     static Class<?> given(Val value) {
+        if (isHelper(value)) {
+            return null;
+        }
         if (value == Val.Given.OUTBOX) {
             return Outbox.class;
         }
@@ -89,6 +110,9 @@ public final class Casts {
 
     /** The class of the object, as far as it is known; null of a value of the algorithm's value type. */
     static Class<?> known(Machine machine, Val value) {
+        if (isHelper(value)) {
+            return helper(value);
+        }
         if (value instanceof Val.Process) {
             return machine.model.type();
         }

@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
@@ -68,10 +69,24 @@ public final class Constants {
     Val owned(Field field, Object process) {
         Val value = read(field, process);
         if (value instanceof Val.Live live
+                && ClassFiles.isHelper(live.object().getClass())
+                && owners.put(live.object(), field) == null) {
+            List<Val> parts = ObjectClass.of(live.object().getClass()).fields().stream()
+                    .map(each -> owned(each, live.object()))
+                    .toList();
+            return parts.stream().allMatch(Val.Data.class::isInstance)
+                    ? new Val.Data(new Datum.Product(
+                            live.object().getClass(),
+                            parts.stream()
+                                    .map(part -> ((Val.Data) part).datum())
+                                    .toList()))
+                    : value;
+        }
+        if (value instanceof Val.Live live
                 && (ClassFiles.isCollection(live.object().getClass())
                         || live.object() instanceof EnumSet<?>
                         || live.object().getClass().isArray())
-                && owners.computeIfAbsent(live.object(), it -> field).equals(field)) {
+                && owners.put(live.object(), field) == null) {
             Datum content = keyed(
                     live.object(),
                     live.object() instanceof EnumSet<?>
@@ -81,6 +96,11 @@ public final class Constants {
             return content == null ? value : new Val.Data(content);
         }
         return value;
+    }
+
+    /** Whether the value holds a mutable object of the process that was read. */
+    public boolean holdsOwned(Object value) {
+        return Parts.any(value, owners::containsKey);
     }
 
     /** A collection or array as data; null if it is too large, or holds what is none. */

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Convert;
@@ -30,10 +31,10 @@ final class Construction {
                     "an anonymous class; only records are made in rounds and claims: write a lambda or a record",
                     "new");
         }
-        if (!type.isRecord() && !ClassFiles.isCollection(type)) {
+        if (!type.isRecord() && !ClassFiles.isCollection(type) && !ClassFiles.isHelper(type)) {
             throw new Unreadable(
                     "new " + type.getSimpleName()
-                            + "; only records, arrays, lists, sets and maps are made in rounds and claims: "
+                            + "; only your own classes, arrays, lists, sets and maps are made in rounds and claims: "
                             + (Random.class.isAssignableFrom(type)
                                     ? "for randomness use coin() or in.commonCoin()"
                                     : "use one of those"),
@@ -65,6 +66,21 @@ final class Construction {
 
     /** Runs the constructor of a record and gives the record. */
     static Val constructed(Call call, Val.Allocated allocated) {
+        if (ClassFiles.isHelper(allocated.type())) {
+            List<Val> arguments = new ArrayList<>(call.arguments());
+            arguments.set(
+                    0,
+                    call.machine()
+                            .iteration
+                            .construct(
+                                    call.with(ObjectClass.of(allocated.type()).fields().stream()
+                                            .map(field -> zero(field.getType()))
+                                            .toList()),
+                                    allocated.type()));
+            Invocations.inline(
+                    call.with(arguments), call.machine().files.constructor(allocated.type(), call.descriptor()));
+            return arguments.get(0);
+        }
         if (!allocated.type().isRecord()) {
             return call.machine()
                     .iteration

@@ -66,6 +66,9 @@ public final class Constructors {
                         Terms.and(guard, cases.get(i).guard()));
             }
         } else if (layout instanceof Layout.Product product) {
+            if (!product.type().isRecord()) {
+                return;
+            }
             guess(name, product, at, guard);
             for (int i = 0; i < product.components().size(); i++) {
                 visit(

@@ -129,7 +129,8 @@ public final class Equality {
         Val equal = both == Literal.FALSE
                 ? null
                 : call.guarded(both, inner -> {
-                    requireReflexive(inner, a.target());
+                    requireReflexive(
+                            inner, Casts.isHelper(a.target()) ? new Val.Data(inner.datum(a.target())) : a.target());
                     return Val.bool(equal(inner, a.target(), b.target()));
                 });
         Term same = equal == null ? Literal.FALSE : call.term(equal, Sort.BOOL);
@@ -169,6 +170,8 @@ public final class Equality {
             requireBuiltIn(call, table.content(), advice);
         } else if (datum instanceof Datum.Choice choice) {
             choice.cases().forEach(each -> requireBuiltIn(call, each.content(), advice));
+        } else if (Casts.isHelper(new Val.Data(datum))) {
+            throw identity(new Val.Data(datum));
         } else if (datum instanceof Datum.Product product) {
             if (product.type().isRecord()
                     && isWritten(call.machine(), call.machine().files.selected(product.type(), "equals", EQUALS))) {
@@ -188,6 +191,9 @@ public final class Equality {
         }
         if (a instanceof Val.Live left && b instanceof Val.Live right) {
             return ofObjects(call, left.object(), right.object());
+        }
+        if (Casts.isHelper(a)) {
+            throw identity(a);
         }
         Datum left = call.datum(a);
         Datum right = call.datum(b);
@@ -227,6 +233,12 @@ public final class Equality {
             return components(call, first, second);
         }
         return different(a, b);
+    }
+
+    private static Unreadable identity(Val object) {
+        return new Unreadable(
+                "a comparison of " + Describe.kind(object) + ", which may depend on its identity; make it a record",
+                "equals");
     }
 
     /** Objects that exist: of the JDK's classes those whose {@code equals} is known, of others the same object. */

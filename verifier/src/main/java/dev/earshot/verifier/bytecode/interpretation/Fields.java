@@ -140,6 +140,9 @@ final class Fields {
                     .heap
                     .getOrDefault(new OfAllocated(allocated.number(), instruction.name), Val.Unset.UNSET);
         }
+        if (Casts.isHelper(target)) {
+            return machine.iteration.access(call.with(List.of(target)), field);
+        }
         if (target instanceof Val.Live live) {
             return live(machine, live.object(), field);
         }
@@ -210,6 +213,15 @@ final class Fields {
         if (object instanceof Val.Allocated allocated) {
             Val converted = Convert.toDeclared(value, Type.getType(instruction.desc));
             step.frame().heap.put(new OfAllocated(allocated.number(), instruction.name), converted);
+            return;
+        }
+        if (Casts.isHelper(object.target())) {
+            machine.iteration.access(
+                    step.call(
+                            instruction.name,
+                            instruction.desc,
+                            List.of(object, Convert.toDeclared(value, Type.getType(instruction.desc)))),
+                    field(step, instruction, false));
             return;
         }
         if (!(object instanceof Val.Process process)) {

@@ -236,7 +236,9 @@ public final class Lambdas {
     }
 
     private static Val constructed(Call call, Val.Handle handle, List<Val> arguments) {
-        if (!handle.owner().isRecord() && !ClassFiles.isCollection(handle.owner())) {
+        if (!handle.owner().isRecord()
+                && !ClassFiles.isCollection(handle.owner())
+                && !ClassFiles.isHelper(handle.owner())) {
             throw new Unreadable(
                     "new " + handle.owner().getSimpleName() + "; only records are made in rounds and claims");
         }

@@ -5,6 +5,7 @@ import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.formula.Function;
@@ -143,10 +144,18 @@ final class Layouts {
                 yield new Layout.Maybe(owner.function(unused(name + ".present"), Sort.BOOL), content, true);
             }
             case SET, MAP, LIST, ARRAY -> keyed(name, place, owner);
+            case OBJECT -> {
+                if (owner.role() != Role.STATE || !ClassFiles.isHelper(type.raw())) {
+                    throw new Unreadable("type " + type.raw().getTypeName() + place.where()
+                            + " cannot be kept in a proof here; use a record, or a Set");
+                }
+                hasCollections = true;
+                yield product(name, place, owner);
+            }
             case RECORD -> product(name, place, owner);
             case SEALED -> choice(name, place, owner);
             case FLOAT, DOUBLE -> throw Instructions.floating();
-            case CHAR, VOID, OPTIONAL_NUMBER, COLLECTION, OBJECT, OTHER ->
+            case CHAR, VOID, OPTIONAL_NUMBER, COLLECTION, OTHER ->
                 throw new Unreadable(
                         "type " + type.raw().getTypeName() + place.where()
                                 + " cannot be kept in a proof; use numbers, enums, records, lists, sets, maps, Optional, Pid or a type variable");

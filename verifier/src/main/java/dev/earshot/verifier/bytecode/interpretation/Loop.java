@@ -8,6 +8,7 @@ import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,11 +35,14 @@ public final class Loop {
         /** The meaning of the call, if it iterates or is made on the result of an iteration. */
         Optional<Meaning> meaning(Call call, Method named);
 
-        /** A new collection or array, of the arguments of its constructor. */
+        /** A new collection or array, of the arguments of its constructor; a helper object, of the values of its fields. */
         Val construct(Call call, Class<?> type);
 
         /** Of an array, the length; with an index, the element; with a value too, an assignment. */
         Val access(Call call);
+
+        /** Of a helper object, the field; with a value, an assignment. */
+        Val access(Call call, Field field);
 
         /** A collection as a value, which it may not change afterwards; anything else as it is. */
         Val snapshot(Call call, Val value);

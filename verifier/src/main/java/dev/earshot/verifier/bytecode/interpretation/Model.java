@@ -109,7 +109,7 @@ public final class Model {
         return object == sample;
     }
 
-    Val self() {
+    public Val self() {
         if (self == null) {
             throw new Unreadable("a process that exists only while the algorithm is loaded");
         }

@@ -1,15 +1,19 @@
 package dev.earshot.verifier.bytecode.iteration;
 
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.flow.FlowNode;
 import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.verifier.bytecode.models.StreamModel;
 import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.transition.Datum;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -64,12 +68,24 @@ public final class Iterations implements Loop.Iteration {
 
     @Override
     public Val construct(Call call, Class<?> type) {
+        if (ClassFiles.isHelper(type)) {
+            return Helpers.allocate(call, type, call.arguments());
+        }
         return type.isArray() ? ArrayAccess.allocate(call, type) : Containers.construct(call, type);
     }
 
     @Override
     public Val access(Call call) {
         return ArrayAccess.access(call);
+    }
+
+    @Override
+    public Val access(Call call, Field field) {
+        if (call.arguments().size() == 1) {
+            return Helpers.get(call, call.argument(0), field);
+        }
+        Helpers.set(call, call.nonNull(0), field, call.argument(1), Literal.TRUE);
+        return Val.Poison.WORD;
     }
 
     @Override
@@ -147,7 +163,7 @@ public final class Iterations implements Loop.Iteration {
                 || receiver instanceof Val.Opaque
                 || datum instanceof Datum.Keyed
                 || (datum instanceof Datum.Product entry && entry.type() == Map.Entry.class);
-        return isContainer ? call -> Containers.operate(call, method) : null;
+        return isContainer && !Casts.isHelper(receiver) ? call -> Containers.operate(call, method) : null;
     }
 
     /** The methods by which anything is traversed; null for others. */

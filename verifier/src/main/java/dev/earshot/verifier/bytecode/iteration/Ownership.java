@@ -2,19 +2,25 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.folds.Validity;
 import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Conditionals;
+import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Field;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Each step starts as if every field had a mutable collection of its own. That is right for the fields that are changed
@@ -24,11 +30,20 @@ public final class Ownership {
     /** An object, or with {@code isInner} the collections in it. */
     private record Part(Object owner, boolean isInner) {}
 
+    /** When a place ends a step with a cell, or with a collection in it. */
+    private record Holding(List<Field> place, Val.Cell cell, boolean isInner, Term when) {
+        boolean overlaps(Holding other) {
+            return cell.equals(other.cell)
+                    && !place.equals(other.place)
+                    && !Validity.follows(when, Terms.not(other.when));
+        }
+    }
+
     /** Stands for all cells that are made in loops, whose bodies are read several times. */
     private static final Object REPEATED = new Object();
 
     private final Set<Part> lent = new HashSet<>();
-    private final Map<Val.Cell, Field> fields = new HashMap<>();
+    private final Map<Val.Cell, List<Field>> fields = new HashMap<>();
     private final Map<Part, Site> changed = new LinkedHashMap<>();
     private final Set<Part> shared = new HashSet<>();
     private boolean isUpdate;
@@ -39,16 +54,40 @@ public final class Ownership {
 
     /** Gives the collections in the fields cells, at the start of {@code init} or {@code update}. */
     public void enter(Call call) {
-        for (Map.Entry<Object, Val> entry : List.copyOf(call.heap().entrySet())) {
-            if (entry.getKey() instanceof Field field
-                    && entry.getValue().target() instanceof Val.Data data
-                    && data.datum() instanceof Datum.Keyed keyed) {
-                isUpdate = call.machine().target.kind == Target.Kind.UPDATE;
-                Val.Cell cell = Store.allocate(call, isUpdate ? (Datum.Keyed) owned(keyed) : keyed);
-                fields.put(cell, field);
-                call.heap().put(field, Conditionals.join(entry.getValue().isSet(), cell, Val.Data.NULL));
+        isUpdate = call.machine().target.kind == Target.Kind.UPDATE;
+        new LinkedHashMap<>(call.heap()).forEach((key, value) -> {
+            if (key instanceof Field field) {
+                call.heap().put(field, inCells(call, List.of(field), value));
             }
+        });
+    }
+
+    /** The place is a field of the process, followed by fields of helper objects. */
+    private Val inCells(Call call, List<Field> place, Val value) {
+        Datum datum = value.target() instanceof Val.Data data ? data.datum() : null;
+        Val.Cell cell;
+        if (datum instanceof Datum.Keyed keyed) {
+            cell = Store.allocate(call, isUpdate ? (Datum.Keyed) owned(keyed) : keyed);
+        } else if (datum instanceof Datum.Product helper && Casts.isHelper(value.target())) {
+            cell = Helpers.allocate(
+                    call,
+                    helper.type(),
+                    helper.components().stream().<Val>map(Val.Data::new).toList());
+            for (StackFrame.Member member : Helpers.members(cell)) {
+                call.heap()
+                        .put(
+                                member,
+                                inCells(call, inside(place, member.field()), Helpers.get(call, cell, member.field())));
+            }
+        } else {
+            return value;
         }
+        fields.put(cell, place);
+        return Conditionals.join(value.isSet(), cell, Val.Data.NULL);
+    }
+
+    private static List<Field> inside(List<Field> place, Field field) {
+        return Stream.concat(place.stream(), Stream.of(field)).toList();
     }
 
     private static Datum owned(Datum datum) {
@@ -59,58 +98,64 @@ public final class Ownership {
 
     /** Puts values into the fields again, and refuses the changes that could reach a shared or immutable collection. */
     public void leave(Call call) {
-        Map<Field, Map<Val.Cell, Integer>> roots = new LinkedHashMap<>();
+        List<Holding> roots = new ArrayList<>();
         Set<Object> loans = new HashSet<>();
         for (Map.Entry<Object, Val> entry : List.copyOf(call.heap().entrySet())) {
             if (entry.getKey() instanceof Field field) {
-                roots.put(field, Store.roots(call, entry.getValue()));
-                Val content = content(call, entry.getValue());
-                call.heap().put(field, content);
-                if (content instanceof Val.Data data) {
-                    collect(data.datum(), new Part(field, false), true, loans);
-                }
+                call.heap().put(field, content(call, List.of(field), entry.getValue(), roots, loans));
             }
         }
-        roots.forEach((field, own) -> own.forEach((cell, depth) -> {
-            boolean isAliased = depth > 0
-                    || !fields.getOrDefault(cell, field).equals(field)
+        for (Holding held : roots) {
+            Val.Cell cell = held.cell;
+            boolean isAliased = held.isInner
+                    || !fields.getOrDefault(cell, held.place).equals(held.place)
                     || loans.contains(loan(cell, false))
-                    || roots.values().stream()
-                                    .filter(other -> other.containsKey(cell))
-                                    .count()
-                            > 1;
+                    || (Helpers.isOne(cell) && lent.contains(new Part(cell, false)))
+                    || roots.stream().anyMatch(held::overlaps);
             if (isAliased) {
-                shared.add(new Part(field, false));
+                shared.add(new Part(held.place, false));
             }
             if (isAliased || loans.contains(loan(cell, true))) {
-                shared.add(new Part(field, true));
+                shared.add(new Part(held.place, true));
             }
-        }));
+        }
         changed.forEach((part, site) -> {
-            if (shared.contains(part) && refused.add(part.owner)) {
+            if (shared.contains(part) && refused.add(((List<?>) part.owner).get(0))) {
                 call.machine()
                         .refusals
                         .add(
                                 site,
                                 new Unreadable(
-                                        "field " + ((Field) part.owner).getName()
-                                                + " is changed in place, but may hold a collection that is immutable, received or held elsewhere too; store copies, as in new HashSet<>(set)"));
+                                        "field " + ((Field) ((List<?>) part.owner).get(0)).getName()
+                                                + " is changed in place, but may hold an object that is immutable, received or held elsewhere too; store copies, as in new HashSet<>(set)"));
             }
         });
     }
 
-    private static Val content(Call call, Val value) {
+    /** The value at the place; collects the cells that it is made of, and the marks of what it has borrowed. */
+    private Val content(Call call, List<Field> place, Val value, List<Holding> roots, Set<Object> loans) {
         if (value instanceof Val.Either either) {
             return Conditionals.join(
                     either.condition(),
-                    content(Store.where(call, either.condition()), either.then()),
-                    content(Store.where(call, Terms.not(either.condition())), either.otherwise()));
+                    content(Store.where(call, either.condition()), place, either.then(), roots, loans),
+                    content(Store.where(call, Terms.not(either.condition())), place, either.otherwise(), roots, loans));
         }
-        if (value instanceof Val.Cell cell && call.heap().get(value) instanceof Val.Sequence) {
-            Datum.Keyed list = Store.keyed(call, value);
-            return new Val.Data(list.from(Datum.Origin.of(cell.type())));
+        Store.roots(call, value)
+                .forEach((cell, depth) -> roots.add(
+                        new Holding(place, cell, depth > 0, call.path().all())));
+        if (value instanceof Val.Cell cell && Helpers.isOne(cell)) {
+            return Helpers.value(call, cell, (field, held) -> content(call, inside(place, field), held, roots, loans));
         }
-        return value instanceof Val.Clash ? value : Lists.asData(call, Store.read(call, value));
+        if (Casts.isHelper(value.target())) {
+            shared.add(new Part(place, false));
+        }
+        Val content = value instanceof Val.Cell cell && call.heap().get(cell) instanceof Val.Sequence
+                ? new Val.Data(Store.keyed(call, cell).from(Datum.Origin.of(cell.type())))
+                : value instanceof Val.Clash ? value : Lists.asData(call, Store.read(call, value));
+        if (content instanceof Val.Data data) {
+            collect(data.datum(), new Part(place, false), true, loans);
+        }
+        return content;
     }
 
     private void collect(Datum datum, Part part, boolean canChange, Set<Object> loans) {
@@ -148,10 +193,13 @@ public final class Ownership {
 
     /** Notes a change this deep in the cell, and tells whether no value holds what changes. */
     boolean mayChange(Val.Cell cell, int depth, Site site) {
-        Field field = fields.get(cell);
+        List<Field> field = fields.get(cell);
         boolean may = !lent.contains(new Part(cell, depth > 0));
         if (may && field != null && isUpdate) {
             changed.put(new Part(field, depth > 0), site);
+            for (int i = 1; i < field.size(); i++) {
+                changed.put(new Part(field.subList(0, i), false), site);
+            }
         }
         return may;
     }

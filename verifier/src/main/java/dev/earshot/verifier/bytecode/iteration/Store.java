@@ -44,6 +44,10 @@ final class Store {
         if (value instanceof Val.Clash clash) {
             throw new Unreadable(clash.message(), call.name());
         }
+        if (value instanceof Val.Cell cell && Helpers.isOne(cell)) {
+            ownership(call).lend(cell, 0);
+            return Helpers.value(call, cell, (field, held) -> snapshot(call, held));
+        }
         if (value instanceof Val.Cell) {
             return read(call, held(call, value));
         }
@@ -205,7 +209,7 @@ final class Store {
         if (value instanceof Val.Either either) {
             return canMove(call, either.then(), to, cells) && canMove(call, either.otherwise(), to, cells);
         }
-        if (!(value instanceof Val.Cell cell)) {
+        if (!(value instanceof Val.Cell cell) || Helpers.isOne(cell)) {
             return value.equals(Val.Data.NULL);
         }
         cells.add(cell);
@@ -292,7 +296,7 @@ final class Store {
         return new Val.Data(lent(keyed, Set.of(Datum.Origin.FOREIGN)));
     }
 
-    private static Ownership ownership(Call call) {
+    static Ownership ownership(Call call) {
         return ((Iterations) call.machine().iteration).ownership();
     }
 }

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.purity;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Specification;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import java.lang.reflect.Field;
@@ -54,12 +55,21 @@ final class ConstantRules {
     }
 
     static boolean isOfProcess(ClassFiles.Code code) {
-        return code.method().name.equals("<init>") && RoundProcess.class.isAssignableFrom(code.owner());
+        return code.method().name.equals("<init>")
+                && (RoundProcess.class.isAssignableFrom(code.owner()) || isHelperOfProcess(code.owner()));
+    }
+
+    private static boolean isHelperOfProcess(Class<?> type) {
+        Class<?> outer = type.getEnclosingClass();
+        return outer != null
+                && RoundProcess.class.isAssignableFrom(outer)
+                && ClassFiles.isHelper(type)
+                && !Specification.class.isAssignableFrom(type);
     }
 
     /**
      * Whether the call makes a collection that goes straight into a field. No constant can depend on the order of a set or
-     * map then, since such fields may not be read. Only the process may get a mutable one, which is empty.
+     * map then, since such fields may not be read. Only the process and its helpers may get a mutable one, which is empty.
      */
     static boolean initialisesField(Class<?> owner, MethodInsnNode call, ClassFiles.Code code) {
         AbstractInsnNode next = call.getNext();

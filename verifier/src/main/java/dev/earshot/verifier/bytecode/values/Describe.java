@@ -31,7 +31,7 @@ public final class Describe {
             return article(opaque.type().getSimpleName());
         }
         if (value.isReference()) {
-            return "a collection";
+            return value instanceof Val.Cell cell ? article(cell.type().getSimpleName()) : "an object";
         }
         if (value instanceof Val.Lambda) {
             return "a lambda";

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -20,6 +21,9 @@ public final class StackFrame {
         /** The message. */
         MESSAGE
     }
+
+    /** The place of a field of a helper object. */
+    public record Member(Val.Cell object, Field field) {}
 
     public final Val[] locals;
     public final List<Val> stack;
@@ -79,7 +83,10 @@ public final class StackFrame {
                             frames,
                             choice,
                             frame -> frame.heap.getOrDefault(
-                                    key, key instanceof Val.Cell ? Val.Absent.ABSENT : Val.Unset.UNSET)));
+                                    key,
+                                    key instanceof Val.Cell || key instanceof Member
+                                            ? Val.Absent.ABSENT
+                                            : Val.Unset.UNSET)));
         }
         return result;
     }

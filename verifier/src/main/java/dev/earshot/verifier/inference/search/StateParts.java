@@ -79,7 +79,7 @@ public final class StateParts {
                             : new Formula.Atom(present, java + " != null", java + " == null", 1));
             flags.add(there);
             add(maybe.content(), maybe.optional() ? java + ".get()" : java, there);
-        } else if (layout instanceof Layout.Product product) {
+        } else if (layout instanceof Layout.Product product && product.type().isRecord()) {
             for (int i = 0; i < product.components().size(); i++) {
                 String component = product.type().getRecordComponents()[i].getName();
                 add(product.components().get(i), java + "." + component + "()", guard);

@@ -18,6 +18,24 @@ import java.util.TreeMap;
 public abstract class Keeping<V extends Comparable<V>> extends RoundProcess<V, V> {
     public record M<V>(Set<V> seen, Map<Pid, Integer> clock, List<V> log) {}
 
+    public final class Votes {
+        public final Set<Pid> from = new HashSet<>();
+        public int highest;
+
+        public Votes() {}
+
+        public void add(Pid voter, int weight) {
+            from.add(voter);
+            highest = Math.max(highest, weight);
+        }
+
+        public boolean isQuorum() {
+            return 2 * from.size() > n();
+        }
+    }
+
+    public Votes votes = new Votes();
+    public Votes former;
     public V x;
     public int i;
     public Set<V> seen = new HashSet<>();

@@ -21,7 +21,7 @@ record Unsupported(String name, String named, String declaration) implements Jav
             new Unsupported("PidMap<PidMap<Integer>>", "PidMap", ""),
             new Unsupported("Nothing", "Nothing", "enum Nothing {}"),
             new Unsupported("Open", "Open", "interface Open {}"),
-            new Unsupported("Plain", "Plain", "static final class Plain {}"),
+            new Unsupported("Plain", "Plain", "abstract static class Plain {}"),
             new Unsupported("Chain", "Chain", "record Chain(int head, Optional<Chain> tail) {}"),
             new Unsupported("Link<Integer>", "Link", "record Link<T>(T head, Optional<Link<T>> tail) {}"),
             new Unsupported("Nest<Integer>", "Nest", "record Nest<T>(T head, Nest<Pair<T, T>> tail) {}"),
