@@ -165,17 +165,17 @@ final class FoldSource {
         String text = TEMPLATE.replace("NAME", name)
                 .replace("FIELDS", stores ? "LOCALS" : "")
                 .replace("UPDATE", stores ? "FILL EDIT USE" : "UPDATE");
-        return new Subject(seed, name, expand(text, random), List.of(), Optional.empty());
+        return new Subject(seed, name, expand(GRAMMAR, text, random), List.of(), Optional.empty());
     }
 
-    private static Map.Entry<String, List<String>> rule(String name, String... alternatives) {
+    static Map.Entry<String, List<String>> rule(String name, String... alternatives) {
         return Map.entry(name, List.of(alternatives));
     }
 
-    private static String expand(String text, SplittableRandom random) {
+    static String expand(Map<String, List<String>> grammar, String text, SplittableRandom random) {
         return NONTERMINAL.matcher(text).replaceAll(found -> {
-            List<String> alternatives = GRAMMAR.get(found.group());
-            return expand(alternatives.get(random.nextInt(alternatives.size())), random);
+            List<String> alternatives = grammar.get(found.group());
+            return expand(grammar, alternatives.get(random.nextInt(alternatives.size())), random);
         });
     }
 }
