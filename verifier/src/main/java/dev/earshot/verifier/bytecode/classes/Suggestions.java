@@ -33,7 +33,9 @@ public final class Suggestions {
         BY_PREFIX.put("java.io", "input or output; a round depends on its mailbox and state only");
         BY_PREFIX.put("java.nio", "input or output; a round depends on its mailbox and state only");
         BY_PREFIX.put("java.time", "the clock; a round depends on its mailbox and state only");
-        BY_PREFIX.put("java.util", "collections; keep the state in fields and ask the mailbox");
+        BY_PREFIX.put(
+                "java.util",
+                "this class or object has no meaning in a proof; use a new ArrayList, HashSet or HashMap, and fill it in init or update");
         BY_PREFIX.put(
                 "dev.earshot.specs.Pid",
                 "naming or numbering processes; processes are alike: use id(), rotating(k), or compare with ==");

@@ -69,12 +69,15 @@ final class ConstantRules {
 
     /**
      * Whether the call makes a collection that goes straight into a field. No constant can depend on the order of a set or
-     * map then, since such fields may not be read. Only the process and its helpers may get a mutable one, which is empty.
+     * map then, since such fields may not be read. Only the process and its helpers may get a mutable one, which is empty
+     * or a copy of listed elements. An empty immutable one has no order, and may go anywhere.
      */
     static boolean initialisesField(Class<?> owner, MethodInsnNode call, ClassFiles.Code code) {
-        AbstractInsnNode next = call.getNext();
-        while (next != null && next.getOpcode() < 0) {
-            next = next.getNext();
+        AbstractInsnNode next = following(call);
+        boolean isEmpty =
+                (owner == Set.class || owner == Map.class) && call.name.equals("of") && call.desc.startsWith("()");
+        if (isEmpty || (isOfProcess(code) && (copiesListed(call) || copiesListed(next)))) {
+            return true;
         }
         if (!(next instanceof FieldInsnNode field)
                 || (next.getOpcode() != Opcodes.PUTFIELD && next.getOpcode() != Opcodes.PUTSTATIC)) {
@@ -90,6 +93,36 @@ final class ConstantRules {
                         : ClassFiles.isCollection(owner)
                                 && call.name.equals("<init>")
                                 && Set.of("()V", "(I)V", "(Ljava/lang/Class;)V").contains(call.desc));
+    }
+
+    /** Whether it is the constructor in {@code field = new HashSet<>(Set.of(…))} or its like, and keeps no order of a hash table. */
+    private static boolean copiesListed(@Nullable AbstractInsnNode instruction) {
+        if (!(instruction instanceof MethodInsnNode copy
+                && copy.name.equals("<init>")
+                && copy.getPrevious() instanceof MethodInsnNode listed
+                && following(copy) instanceof FieldInsnNode field
+                && field.getOpcode() == Opcodes.PUTFIELD)) {
+            return false;
+        }
+        String factory = listed.owner + "." + listed.name;
+        boolean isList = Set.of("java/util/List.of", "java/util/Arrays.asList", "java/util/Collections.nCopies")
+                .contains(factory);
+        return switch (copy.owner) {
+            case "java/util/ArrayList" -> isList;
+            case "java/util/HashSet", "java/util/TreeSet" ->
+                field.desc.equals("Ljava/util/Set;") && (isList || factory.equals("java/util/Set.of"));
+            case "java/util/HashMap", "java/util/TreeMap" ->
+                field.desc.equals("Ljava/util/Map;") && factory.equals("java/util/Map.of");
+            default -> false;
+        };
+    }
+
+    private static @Nullable AbstractInsnNode following(AbstractInsnNode instruction) {
+        AbstractInsnNode next = instruction.getNext();
+        while (next != null && next.getOpcode() < 0) {
+            next = next.getNext();
+        }
+        return next;
     }
 
     static boolean isOfEnum(ClassFiles.Code code) {

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
+import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Layout;
@@ -24,6 +25,12 @@ public final class Fitting {
                     : !maybe.optional() && fits(maybe.content(), value);
         }
         if (layout instanceof Layout.Product product) {
+            if (value instanceof Datum.Product given
+                    && given.type() != product.type()
+                    && product.type().isAssignableFrom(given.type())) {
+                throw new Unreadable("an object of a subclass, " + given.type().getSimpleName() + ", is stored as "
+                        + product.type().getSimpleName() + "; use one class, or a sealed interface of records");
+            }
             return value instanceof Datum.Product given && given.type() == product.type() && fits(product, given);
         }
         if (layout instanceof Layout.Choice choice) {
@@ -31,9 +38,14 @@ public final class Fitting {
             return cases != null && cases.stream().allMatch(each -> fits(choice, each));
         }
         if (layout instanceof Layout.Keyed keyed) {
+            if (value instanceof Datum.Keyed given
+                    && given.origin().mayCompare()
+                    && !(keyed.key() instanceof Layout.Plain)) {
+                throw new Unreadable(
+                        "a sorted set or map of records is stored; use a HashSet or HashMap, and Collections.min");
+            }
             return value instanceof Datum.Keyed given
                     && given.origin().family() == keyed.origin().family()
-                    && (!given.origin().mayCompare() || keyed.key() instanceof Layout.Plain)
                     && fits(keyed.key(), given.key())
                     && keyed.content()
                             .map(content -> fits(content, given.value()))
