@@ -6,12 +6,15 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -133,7 +136,12 @@ public sealed interface Datum {
                     ? Set.class
                     : Map.class.isAssignableFrom(type)
                             ? Map.class
-                            : List.class.isAssignableFrom(type) ? List.class : type;
+                            : List.class.isAssignableFrom(type) || isQueue() ? List.class : type;
+        }
+
+        /** Whether it is read as a list, but need not be one. */
+        public boolean isQueue() {
+            return type == Queue.class || type == Deque.class || type == ArrayDeque.class;
         }
 
         /** Whether it is a list or an array. */
@@ -159,8 +167,16 @@ public sealed interface Datum {
                     ? type
                     : other.type.isAssignableFrom(type)
                             ? other.type
-                            : family() == other.family() ? family() : Object.class;
+                            : isQueue() || other.isQueue()
+                                    ? commonQueue(other)
+                                    : family() == other.family() ? family() : Object.class;
             return new Origin(common, mayCompare || other.mayCompare, Set.copyOf(all));
+        }
+
+        private Class<?> commonQueue(Origin other) {
+            return Deque.class.isAssignableFrom(type) && Deque.class.isAssignableFrom(other.type)
+                    ? Deque.class
+                    : Object.class;
         }
     }
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -260,6 +261,7 @@ public final class ClassFiles {
         return List.of(
                         ArrayList.class,
                         LinkedList.class,
+                        ArrayDeque.class,
                         HashSet.class,
                         LinkedHashSet.class,
                         TreeSet.class,

@@ -23,6 +23,7 @@ import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MultiANewArrayInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -30,7 +31,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 public final class Instructions {
     private static final String FLOATING = "floating-point arithmetic; compare integers instead, as in 3 * k > 2 * n";
     private static final String BITS = "bit arithmetic; what is decided for every n is linear: sums and comparisons";
-    static final String ARRAYS = "an array of several dimensions; use a Map, or an array of records";
+    static final String ARRAYS =
+            "a table of a switch is used in another way than compilers do; compile the class again";
 
     private Instructions() {}
 
@@ -72,6 +74,17 @@ public final class Instructions {
                             .get(operand.operand - Opcodes.T_BOOLEAN));
         } else if (instruction instanceof IincInsnNode increment) {
             increment(step, increment);
+        } else if (instruction instanceof MultiANewArrayInsnNode array) {
+            List<Val> lengths = frame.pop(array.dims);
+            step.push(
+                    1,
+                    lengths,
+                    () -> step.machine()
+                            .iteration
+                            .construct(
+                                    step.call("new", "", lengths),
+                                    ClassFiles.load(
+                                            array.desc, step.activation().code.owner())));
         } else if (instruction instanceof TypeInsnNode type) {
             typed(step, type);
         } else if (!Stacks.execute(frame, opcode)) {

@@ -130,6 +130,12 @@ final class Layouts {
                     + " parts, for each of which a proof needs a function; keep what is needed of it in smaller types");
         }
         ValueType type = place.type();
+        // a queue from outside could be a PriorityQueue
+        if (type.kind() == Kind.COLLECTION
+                && owner.role() == Role.STATE
+                && Datum.Origin.of(type.raw()).isQueue()) {
+            return keyed(name, place, owner);
+        }
         return switch (type.kind()) {
             case BOOLEAN -> new Layout.Plain(owner.function(name, Sort.BOOL), type.raw());
             case BYTE, SHORT, INT, LONG, BIG_INTEGER -> new Layout.Plain(owner.function(name, Sort.INT), type.raw());

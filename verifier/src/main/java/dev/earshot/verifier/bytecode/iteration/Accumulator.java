@@ -127,7 +127,7 @@ final class Accumulator {
             Var key = table.key().renewed();
             return new Datum.Table(key, lift(table.content(), with(keys, List.of(key)), guard));
         }
-        if (datum instanceof Datum.Keyed keyed) {
+        if (datum instanceof Datum.Keyed keyed && !Entries.isMark(keyed)) {
             Datum.Keyed apart = Keys.over(keyed, Keys.pattern(keyed.key(), Keys.NOTHING));
             List<Var> entry = with(keys, apart.variables());
             if (!keyed.origin().isIndexed()) {
@@ -142,7 +142,7 @@ final class Accumulator {
             return apart.with(
                     isFixed ? keyed.extent() : symbol(Sort.INT, keys, guard), lift(apart.value(), entry, Literal.TRUE));
         }
-        return datum;
+        return datum instanceof Datum.Keyed ? Entries.carried(call, datum) : datum;
     }
 
     private static List<Var> with(List<Var> keys, List<Var> more) {

@@ -35,6 +35,11 @@ final class ArrayAccess {
         call.require(
                 Intervals.isNatural(length) ? Literal.TRUE : Terms.le(Terms.integer(0), length),
                 "the length of the array is not negative");
+        if (call.arguments().size() > 1) {
+            Val row = allocate(
+                    call.with(call.arguments().subList(1, call.arguments().size())), component);
+            return Store.allocate(call, Keys.empty(type).with(length, Store.keyed(call, row)));
+        }
         return Store.allocate(
                 call,
                 Keys.empty(type)
@@ -109,23 +114,68 @@ final class ArrayAccess {
                                 content.with(content.extent(), call.datum(element(call, content, call.argument(1))))));
                 yield Val.Poison.WORD;
             }
-            case "copyOf/2" -> {
+            case "setAll/2" -> {
+                if (!method.getParameterTypes()[0].getComponentType().isPrimitive()) {
+                    throw Models.unsupported(call);
+                }
+                yield Lists.replaceAll(call, new Streams.Boxing(method.getParameterTypes()[1], call.nonNull(1)), true);
+            }
+            case "copyOf/2" -> resized(call, Store.shallow(call, array), call.term(1, Sort.INT));
+            case "copyOfRange/3" -> {
                 Datum.Keyed old = Store.shallow(call, array);
-                Datum.Keyed blank = Store.keyed(
+                Term from = call.term(1, Sort.INT);
+                requireWithin(call, old, from, Terms.integer(0));
+                yield resized(
                         call,
-                        allocate(
-                                call.with(List.of(call.argument(1))),
-                                old.origin().type()));
-                Keys.Found kept = Keys.find(old, blank.key());
-                yield Store.allocate(
-                        call,
-                        blank.with(
-                                blank.extent(),
-                                blank.extent().equals(old.extent())
-                                        ? kept.value()
-                                        : Keys.either(kept.has(), kept.value(), blank.value())));
+                        Lists.reindexed(old, Terms.sub(old.extent(), from), i -> Terms.add(i, from)),
+                        Terms.sub(call.term(2, Sort.INT), from));
             }
             default -> throw Models.unsupported(call);
         };
+    }
+
+    private static Val resized(Call call, Datum.Keyed old, Term length) {
+        Datum.Keyed blank = Store.keyed(
+                call,
+                allocate(call.with(List.of(Val.integer(length))), old.origin().type()));
+        Keys.Found kept = Keys.find(old, blank.key());
+        return Store.allocate(
+                call,
+                blank.with(
+                        length,
+                        length.equals(old.extent())
+                                ? kept.value()
+                                : Keys.either(kept.has(), kept.value(), blank.value())));
+    }
+
+    /** {@code System.arraycopy}. */
+    static Val copyInto(Call call) {
+        Datum.Keyed source = Store.shallow(call, call.nonNull(0));
+        Datum.Keyed target = Store.shallow(call, call.nonNull(2));
+        if (!source.origin().type().isArray()
+                || source.origin().type() != target.origin().type()) {
+            throw Models.unsupported(call);
+        }
+        Term from = call.term(1, Sort.INT);
+        Term to = call.term(3, Sort.INT);
+        Term length = call.term(4, Sort.INT);
+        requireWithin(call, source, from, length);
+        requireWithin(call, target, to, length);
+        Term offset = Terms.sub(target.variables().get(0), to);
+        Datum value = Keys.either(
+                Terms.and(Terms.le(Terms.integer(0), offset), Terms.lt(offset, length)),
+                Keys.find(source, Keys.index(Terms.add(from, offset))).value(),
+                target.value());
+        Store.write(call, call.nonNull(2), new Val.Data(target.with(target.extent(), value)));
+        return Val.Poison.WORD;
+    }
+
+    private static void requireWithin(Call call, Datum.Keyed array, Term from, Term length) {
+        call.require(
+                Terms.and(
+                        Terms.le(Terms.integer(0), from),
+                        Terms.le(Terms.integer(0), length),
+                        Terms.le(Terms.add(from, length), array.extent())),
+                "the range is within bounds where " + call.name() + "(…) is called");
     }
 }

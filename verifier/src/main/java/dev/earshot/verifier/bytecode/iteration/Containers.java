@@ -14,6 +14,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
@@ -40,7 +41,9 @@ final class Containers {
                             + "; use a HashSet or HashMap without arguments, and sort where the order matters",
                     "new");
         }
-        if (taken.equals("int") && !Intervals.isNatural(Intervals.length(call.term(0, Sort.INT)))) {
+        if (taken.equals("int")
+                && type != ArrayDeque.class
+                && !Intervals.isNatural(Intervals.length(call.term(0, Sort.INT)))) {
             call.require(Terms.le(Terms.integer(0), call.term(0, Sort.INT)), "the capacity is not negative");
         }
         return taken.startsWith("java.util.") ? copy(call, type, call.nonNull(0)) : empty(call, type);
@@ -62,7 +65,10 @@ final class Containers {
             return Store.allocate(call, Store.shallow(call, source).from(origin));
         }
         if (origin.isIndexed()) {
-            return Store.allocate(call, type, new Val.Sequence(Sources.runs(call, source)));
+            Val elements = new Val.Sequence(Sources.runs(call, source));
+            return type == ArrayDeque.class
+                    ? Store.allocate(call, Store.keyed(call, elements).from(origin))
+                    : Store.allocate(call, type, elements);
         }
         Val copy = empty(call, type);
         if (origin.family() == Map.class) {
@@ -84,9 +90,19 @@ final class Containers {
             case "of", "emptyList", "emptySet", "emptyMap", "singleton", "singletonList", "singletonMap" ->
                 owner == EnumSet.class && method.isVarArgs() ? null : call -> listed(call, method);
             case "copyOf" -> owner == EnumSet.class ? null : call -> frozen(call, copy(call, result, call.nonNull(0)));
+            case "allOf" ->
+                call -> {
+                    if (!(call.nonNull(0) instanceof Val.Live live
+                            && live.object() instanceof Class<?> type
+                            && type.isEnum())) {
+                        throw Models.unsupported(call);
+                    }
+                    return copy(call, result, ArrayAccess.constantsOf(call, type));
+                };
+            case "addAll" -> call -> Models.call(call, "addElements", call.argument(0), call.nonNull(1));
+            case "swap" -> call -> Models.call(call, CollectionsModel.class, "swap", call.arguments());
             case "noneOf" -> call -> empty(call, result);
-            case "unmodifiableList", "unmodifiableSet", "unmodifiableMap" ->
-                call -> Store.snapshot(call, call.nonNull(0));
+            case "unmodifiableList", "unmodifiableSet", "unmodifiableMap" -> Containers::unmodifiable;
             case "nCopies" ->
                 call -> {
                     call.require(
@@ -96,18 +112,22 @@ final class Containers {
                                     Intervals.length(call.term(0, Sort.INT)),
                                     call.datum(Maps.present(call, call.argument(1)))));
                 };
-            case "entry" ->
-                call -> new Val.Data(new Datum.Product(Map.Entry.class, List.of(call.datum(0), call.datum(1))));
+            case "entry" -> call -> new Val.Data(Entries.of(call.datum(0), call.datum(1), Entries.FIXED));
             case "sort" ->
                 call -> Lists.replace(
                         call,
                         Sequences.sorted(
-                                call,
+                                Views.without(call, call.nonNull(0)),
                                 Sources.runs(call, call.nonNull(0)),
                                 call.arguments().size() == 1 ? Val.Data.NULL : call.argument(1)));
             case "reverse" -> call -> Lists.replace(call, Sequences.reversed(Sources.runs(call, call.nonNull(0))));
             default -> null;
         };
+    }
+
+    private static Val unmodifiable(Call call) {
+        Val content = Store.snapshot(call, call.nonNull(0));
+        return content instanceof Val.Opaque view ? Sources.view(view.type(), now -> Sources.runs(now, view)) : content;
     }
 
     private static Val frozen(Call call, Val fresh) {
@@ -158,16 +178,10 @@ final class Containers {
             return new Val.Poison(method.getReturnType() == long.class ? 2 : 1);
         }
         if (self instanceof Val.Data data && data.datum() instanceof Datum.Product entry) {
-            int part = List.of("getKey", "getValue").indexOf(call.name());
-            if (part < 0) {
-                throw new Unreadable(call.name() + " of an entry; use getKey, getValue and put", call.name());
-            }
-            return new Val.Data(entry.components().get(part));
+            return Entries.operate(call, entry);
         }
         if (self instanceof Val.Opaque view) {
-            return view.content() instanceof Maps.View of && call.name().equals("removeIf")
-                    ? Maps.removeIf(call, of)
-                    : common(call, method);
+            return view.content() instanceof Maps.View of ? Maps.operate(call, method, of) : common(call, method);
         }
         Class<?> family = family(call, self);
         if (family.isArray()) {
@@ -197,7 +211,7 @@ final class Containers {
                     case "isEmpty" -> Val.bool(Terms.not(Sequences.exists(call, Sources.runs(call, self))));
                     case "contains", "containsValue" ->
                         Models.call(call, call.name(), self, Maps.present(call, call.argument(1)));
-                    case "containsAll", "removeAll", "retainAll", "addAll" -> Models.of(call, CollectionsModel.class);
+                    case "containsAll", "removeAll", "retainAll" -> Models.of(call, CollectionsModel.class);
                     case "equals" -> Val.bool(equal(call, self, call.argument(1)));
                     default -> throw Models.unsupported(call);
                 };
@@ -216,7 +230,12 @@ final class Containers {
     }
 
     private static Datum.Keyed comparable(Call call, Val value) {
-        return value instanceof Val.Opaque ? Maps.asSet(call, value) : Store.keyed(call, value);
+        Datum.Keyed keyed = value instanceof Val.Opaque ? Maps.asSet(call, value) : Store.keyed(call, value);
+        if (keyed.origin().isQueue()) {
+            throw new Unreadable(
+                    "a comparison of a queue, which may depend on its identity; compare List.copyOf(queue)", "equals");
+        }
+        return keyed;
     }
 
     static List<Run> runs(Call call, Val source) {
@@ -226,7 +245,7 @@ final class Containers {
         }
         return content instanceof Val.Poison
                         || !Store.keyed(call, source).origin().isIndexed()
-                ? Maps.runs(call, source, "keySet")
+                ? Maps.runs(call, source, "keySet", false)
                 : Lists.runs(Store.shallow(call, source));
     }
 }

@@ -31,7 +31,7 @@ final class Cursors {
 
     static Val open(Call call, Class<?> type, Val source) {
         Val cursor = new Val.Opaque(type, call.machine().number());
-        hold(call, cursor, source);
+        hold(call, cursor, Views.watched(call, source, type == Iterator.class));
         return cursor;
     }
 

@@ -105,6 +105,9 @@ public final class Iterations implements Loop.Iteration {
         if (owner.isEnum() && method.getName().equals("values") && method.getParameterCount() == 0) {
             return call -> ArrayAccess.constantsOf(call, owner);
         }
+        if (owner == System.class && method.getName().equals("arraycopy")) {
+            return ArrayAccess::copyInto;
+        }
         if (!owner.getName().startsWith("java.util.")) {
             return null;
         }

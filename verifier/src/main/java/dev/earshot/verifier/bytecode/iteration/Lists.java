@@ -1,8 +1,11 @@
 package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.folds.Domain;
+import dev.earshot.verifier.bytecode.folds.Ranking;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.models.StreamModel;
+import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Run;
@@ -15,6 +18,8 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Stack;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -26,6 +31,9 @@ final class Lists {
     private Lists() {}
 
     static Val operate(Call call, Method method) {
+        if (method.getDeclaringClass() == Stack.class) {
+            throw new Unreadable(call.name() + " of a Stack; use an ArrayDeque", call.name());
+        }
         Val self = call.argument(0);
         boolean takesIndex = method.getParameterCount() > 0 && method.getParameterTypes()[0] == int.class;
         return switch (call.name() + "/" + method.getParameterCount()) {
@@ -38,10 +46,19 @@ final class Lists {
                         ? Containers.common(call, method)
                         : Val.bool(Terms.le(size(call, self), ZERO));
             case "get/1" -> get(call, self, call.term(1, Sort.INT));
-            case "getFirst/0" -> get(call, self, ZERO);
+            case "getFirst/0", "element/0" -> get(call, self, ZERO);
             case "getLast/0" -> get(call, self, Terms.sub(size(call, self), ONE));
-            case "add/1", "addLast/1" ->
-                append(call, new Val.Sequence(List.of(Run.of(Literal.TRUE, Sources.element(call, call.argument(1))))));
+            case "add/1", "addLast/1", "offer/1", "offerLast/1" -> add(call, call.argument(1));
+            case "addFirst/1", "offerFirst/1", "push/1" -> insert(call, ZERO, call.argument(1));
+            case "add/2" -> insert(call, call.term(1, Sort.INT), call.argument(2));
+            case "remove/0", "removeFirst/0", "pop/0" -> remove(call, ZERO);
+            case "removeLast/0" -> remove(call, Terms.sub(size(call, self), ONE));
+            case "peek/0", "peekFirst/0" -> unlessEmpty(call, inner -> get(inner, self, ZERO));
+            case "peekLast/0" -> unlessEmpty(call, inner -> get(inner, self, Terms.sub(size(inner, self), ONE)));
+            case "poll/0", "pollFirst/0" -> unlessEmpty(call, inner -> remove(inner, ZERO));
+            case "pollLast/0" -> unlessEmpty(call, inner -> remove(inner, Terms.sub(size(inner, self), ONE)));
+            case "indexOf/1", "lastIndexOf/1" -> search(call);
+            case "replaceAll/1" -> replaceAll(call, new Streams.Boxing(UnaryOperator.class, call.nonNull(1)), false);
             case "addAll/1" -> append(call, call.nonNull(1));
             case "set/2" -> {
                 Val old = get(call, self, call.term(1, Sort.INT));
@@ -52,31 +69,21 @@ final class Lists {
                         Store.snapshot(call, Maps.present(call, call.argument(2))));
                 yield old;
             }
-            case "remove/1" -> {
-                if (!takesIndex) {
-                    throw new Unreadable("remove of an element from a list; use removeIf", "remove");
-                }
-                Term index = call.term(1, Sort.INT);
-                Val old = get(call, self, index);
-                Datum.Keyed list = Store.shallow(call, self);
-                Store.write(
-                        call,
-                        self,
-                        new Val.Data(reindexed(
-                                list,
-                                Terms.sub(list.extent(), ONE),
-                                i -> Terms.ite(Terms.lt(i, index), i, Terms.add(i, ONE)))));
-                yield old;
-            }
-            case "subList/2" -> new Val.Slice(self, Store.read(call, self), subList(call));
-            case "clear/0" -> replace(call, List.of());
-            case "sort/1" -> replace(call, Sequences.sorted(call, Sources.runs(call, self), call.argument(1)));
+            case "remove/1" -> takesIndex ? remove(call, call.term(1, Sort.INT)) : removeElement(call);
+            case "subList/2" ->
+                new Val.Slice(self, Views.token(call, self), subList(call), Accumulator.plain(call.argument(1)));
+            case "clear/0" ->
+                self instanceof Val.Slice part
+                        ? cut(call, part.list(), call.term(part.start(), Sort.INT), size(call, part))
+                        : replace(call, List.of());
+            case "sort/1" ->
+                replace(call, Sequences.sorted(Views.without(call, self), Sources.runs(call, self), call.argument(1)));
             case "removeIf/1" -> {
                 Val found = Models.of(call.named("anyMatch"), StreamModel.class);
                 replace(
                         call,
                         Sequences.flatMap(
-                                call,
+                                Views.without(call, self),
                                 Sources.runs(call, self),
                                 (inner, element) -> List.of(Run.of(
                                         Terms.not(
@@ -115,9 +122,94 @@ final class Lists {
         return Store.entry(call, list, Keys.index(index), found.value());
     }
 
+    private static Val unlessEmpty(Call call, Function<Call, Val> operation) {
+        Term hasElements = Terms.lt(ZERO, size(call, call.argument(0)));
+        Val result = hasElements.equals(Literal.FALSE) ? null : call.guarded(hasElements, operation);
+        return result == null ? Val.Data.NULL : Conditionals.join(hasElements, result, Val.Data.NULL);
+    }
+
+    private static Val search(Call call) {
+        Val list = Store.immutable(Store.keyed(call, call.argument(0)).from(Datum.Origin.of(List.class)));
+        return Models.call(call, call.name(), list, Maps.present(call, call.argument(1)));
+    }
+
+    private static Val removeElement(Call call) {
+        Store.requireMutable(call, call.argument(0));
+        Val found = search(call.named("indexOf"));
+        if (found instanceof Val.Poison) {
+            return found;
+        }
+        Term index = call.term(found, Sort.INT);
+        call.guarded(Terms.le(ZERO, index), inner -> cut(inner, call.argument(0), index, ONE));
+        return Val.bool(Terms.le(ZERO, index));
+    }
+
+    private static Val remove(Call call, Term index) {
+        Val old = get(call, call.argument(0), index);
+        cut(call, call.argument(0), index, ONE);
+        return old;
+    }
+
+    private static Val cut(Call call, Val self, Term from, Term length) {
+        Datum.Keyed list = Store.shallow(call, self);
+        Store.write(
+                call,
+                self,
+                new Val.Data(reindexed(
+                        list,
+                        Terms.sub(list.extent(), length),
+                        i -> Terms.ite(Terms.lt(i, from), i, Terms.add(i, length)))));
+        return Val.Poison.WORD;
+    }
+
+    private static Val insert(Call call, Term index, Val element) {
+        Datum.Keyed list = Store.shallow(call, call.argument(0));
+        call.require(Terms.and(Terms.le(ZERO, index), Terms.le(index, list.extent())), "the index is within bounds");
+        Datum.Keyed wider = reindexed(
+                list, Terms.add(list.extent(), ONE), i -> Terms.ite(Terms.lt(i, index), i, Terms.sub(i, ONE)));
+        Store.write(
+                call,
+                call.argument(0),
+                new Val.Data(Keys.put(wider, Keys.index(index), call.datum(Maps.present(call, element)))));
+        return Val.bool(Literal.TRUE);
+    }
+
+    /** Replaces each element of a list or array by what the function makes of it, or of its index. */
+    static Val replaceAll(Call call, Streams.Boxing function, boolean takesIndex) {
+        Val self = call.nonNull(0);
+        Datum.Keyed old = Store.shallow(call, self);
+        Datum.Keyed list = Keys.over(old, Keys.pattern(old.key(), Keys.NOTHING));
+        Datum value = list.value();
+        if (!list.extent().equals(ZERO)) {
+            Val argument = new Val.Data(takesIndex ? list.key() : value);
+            value = Maps.element(
+                    Views.without(call, self),
+                    new Domain(list.variables(), list.has(), List.of(), Ranking.UNKNOWN),
+                    inner -> function.apply(inner, List.of(argument)));
+        }
+        Store.write(
+                call,
+                self,
+                new Val.Data(list.with(list.extent(), value instanceof Datum.Nothing ? list.value() : value)));
+        return Val.Poison.WORD;
+    }
+
+    private static Val add(Call call, Val element) {
+        Val self = call.argument(0);
+        if (!element.isReference() || !isIndexed(call, self)) {
+            return append(call, new Val.Sequence(List.of(Run.of(Literal.TRUE, Sources.element(call, element)))));
+        }
+        Datum.Keyed list = Store.keyed(call, self);
+        Store.write(call, self, new Val.Data(Keys.add(list, Keys.NOTHING)), key -> Literal.FALSE);
+        Store.put(call, self, Keys.index(list.extent()), Maps.present(call, element));
+        return Val.bool(Literal.TRUE);
+    }
+
     private static Val append(Call call, Val more) {
         Val self = call.argument(0);
-        List<Run> added = Sources.runs(call, more);
+        boolean isQueue =
+                isIndexed(call, self) && Store.keyed(call, self).origin().isQueue();
+        List<Run> added = Sources.runs(isQueue ? Views.without(call, self) : call, more);
         Val content;
         if (Store.read(call, self) instanceof Val.Sequence list) {
             content = new Val.Sequence(Sequences.concat(list.runs(), added));
@@ -152,7 +244,7 @@ final class Lists {
                 reindexed(Store.shallow(call, self), Terms.sub(to, from), index -> Terms.add(index, from)));
     }
 
-    private static Datum.Keyed reindexed(Datum.Keyed list, Term length, UnaryOperator<Term> oldIndex) {
+    static Datum.Keyed reindexed(Datum.Keyed list, Term length, UnaryOperator<Term> oldIndex) {
         return list.with(
                 length,
                 Keys.find(list, Keys.index(oldIndex.apply(list.variables().get(0))))
@@ -182,12 +274,11 @@ final class Lists {
             if (each.element() instanceof Val.Poison) {
                 return each.element();
             }
-            Run run = new Run(
-                    each.domain(),
-                    Sequences.purely(
-                            call,
-                            each.domain(),
-                            inner -> new Val.Data(inner.datum(Maps.present(inner, each.element())))));
+            Datum present = Maps.element(call, each.domain(), inner -> each.element());
+            if (present instanceof Datum.Nothing) {
+                continue;
+            }
+            Run run = new Run(each.domain(), new Val.Data(present));
             Datum.Keyed part = Keys.empty(List.class);
             Val element = run.isSingle()
                     ? run.element()

@@ -5,8 +5,11 @@ import dev.earshot.verifier.bytecode.folds.Domain;
 import dev.earshot.verifier.bytecode.folds.Ranking;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
+import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
+import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.models.MapModel;
+import dev.earshot.verifier.bytecode.models.SortedModel;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Numbers;
@@ -23,10 +26,10 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** The methods of sets and maps. That no key or value is null is an obligation. */
@@ -35,7 +38,7 @@ final class Maps {
     record View(Val map, String part) implements Sources.Lazy {
         @Override
         public List<Run> runs(Call now) {
-            return Maps.runs(now, map, part);
+            return Maps.runs(now, map, part, false);
         }
     }
 
@@ -64,11 +67,11 @@ final class Maps {
                 Val old = keyed.origin().family() == Set.class
                         ? Val.bool(Keys.find(keyed, key).has())
                         : get(call, self, key);
-                Store.write(call, self, new Val.Data(Keys.remove(keyed, key)), other -> Keys.same(key, other));
+                Store.write(call, self, new Val.Data(apart(Keys.remove(keyed, key))), other -> Keys.same(key, other));
                 yield old;
             }
             case "clear/0" -> {
-                Store.write(call, self, new Val.Data(keyed.with(Literal.FALSE, keyed.value())));
+                Store.write(call, self, new Val.Data(apart(keyed.with(Literal.FALSE, keyed.value()))));
                 yield Val.Poison.WORD;
             }
             case "replaceAll/1" -> replaceAll(call, apart(Store.shallow(call, self)));
@@ -78,10 +81,52 @@ final class Maps {
             case "first/0", "firstKey/0" -> Sequences.requireFirst(call, Sources.runs(call, self));
             case "last/0", "lastKey/0" -> Sequences.requireFirst(call, Sequences.reversed(Sources.runs(call, self)));
             case "merge/3", "compute/2", "computeIfAbsent/2", "computeIfPresent/2" -> withFunction(call, method);
-            case "getOrDefault/2", "putIfAbsent/2", "putAll/1", "replace/2", "firstEntry/0", "lastEntry/0" ->
+            case "getOrDefault/2", "firstEntry/0", "lastEntry/0" ->
                 Models.call(call, MapModel.class, call.name(), call.arguments());
+            case "replace/3", "remove/2" -> {
+                // maps differ in whose equals they call
+                Equality.requireBuiltIn(call, keyed.value(), "use get");
+                Equality.requireBuiltIn(call, call.datum(call.argument(2)), "use get");
+                yield change(call, MapModel.class, call.arguments());
+            }
+            case "putIfAbsent/2", "putAll/1", "replace/2" -> change(call, MapModel.class, call.arguments());
+            case "addAll/1" -> change(call, CollectionsModel.class, List.of(self, call.nonNull(1)));
+            case "pollFirst/0", "pollLast/0", "pollFirstEntry/0", "pollLastEntry/0" ->
+                change(call, SortedModel.class, call.arguments());
+            case "floor/1",
+                    "lower/1",
+                    "ceiling/1",
+                    "higher/1",
+                    "floorKey/1",
+                    "lowerKey/1",
+                    "ceilingKey/1",
+                    "higherKey/1" ->
+                Models.call(
+                        call,
+                        SortedModel.class,
+                        call.name().replace("Key", ""),
+                        List.of(Sources.view(Set.class, new View(self, "keySet")), present(call, call.argument(1))));
             default -> Containers.common(call, method);
         };
+    }
+
+    /** A method of the keys, values or entries. */
+    static Val operate(Call call, Method method, View view) {
+        if (call.name().equals("removeIf")) {
+            return removeIf(call, view);
+        }
+        if (call.name().equals("clear")) {
+            return operate(call.with(List.of(view.map)), method);
+        }
+        return call.name().equals("remove") && view.part.equals("keySet")
+                ? Val.bool(operate(call.with(List.of(view.map, call.argument(1))), method)
+                        .isSet())
+                : Containers.common(call, method);
+    }
+
+    private static Val change(Call call, Class<?> models, List<Val> arguments) {
+        Store.requireMutable(call, call.argument(0));
+        return Models.call(call, models, call.name(), arguments);
     }
 
     /** The JDK throws if the function changes the map. */
@@ -101,7 +146,7 @@ final class Maps {
             }
             return result;
         }));
-        return Models.call(call, MapModel.class, call.name(), arguments);
+        return change(call, MapModel.class, arguments);
     }
 
     private static Val get(Call call, Val map, Datum key) {
@@ -112,6 +157,19 @@ final class Maps {
     static Val present(Call call, Val value) {
         call.requireModelled(value.isSet(), "no null is put into a collection, or looked up in one");
         return value.target();
+    }
+
+    /** What the code gives for each member of the domain. If it always fails, an obligation says that there is none. */
+    static Datum element(Call call, Domain domain, Function<Call, Val> code) {
+        try {
+            return Sequences.purely(call, domain, inner -> {
+                int refused = call.machine().refusals.mark();
+                Val result = code.apply(inner);
+                return call.machine().refusals.mark() != refused ? Keys.NOTHING : inner.datum(present(inner, result));
+            });
+        } catch (Machine.NeverReturns always) {
+            return Keys.NOTHING;
+        }
     }
 
     static Datum key(Call call, Datum.Keyed in, Val value) {
@@ -127,7 +185,7 @@ final class Maps {
         return key;
     }
 
-    static List<Run> runs(Call call, Val map, String part) {
+    static List<Run> runs(Call call, Val map, String part, boolean isOfIterator) {
         if (Store.read(call, map) instanceof Val.Poison) {
             return List.of(Run.of(Literal.TRUE, Val.Poison.WORD));
         }
@@ -135,7 +193,7 @@ final class Maps {
         if (keyed.extent().equals(Literal.FALSE)) {
             return List.of();
         }
-        Run run = run(keyed, part);
+        Run run = run(keyed, part, Entries.mark(call, map, isOfIterator));
         return List.of(run.as(run.domain().reduced()));
     }
 
@@ -144,6 +202,10 @@ final class Maps {
     }
 
     private static Run run(Datum.Keyed keyed, String part) {
+        return run(keyed, part, Entries.FIXED);
+    }
+
+    private static Run run(Datum.Keyed keyed, String part, Datum mark) {
         Ranking order = Ranking.UNKNOWN;
         if (keyed.origin().isSorted() && keyed.key() instanceof Datum.Atom key) {
             order = order.sortedBy(List.of(
@@ -151,9 +213,7 @@ final class Maps {
         }
         Datum element = part.equals("keySet")
                 ? keyed.key()
-                : part.equals("values")
-                        ? keyed.value()
-                        : new Datum.Product(Map.Entry.class, List.of(keyed.key(), keyed.value()));
+                : part.equals("values") ? keyed.value() : Entries.of(keyed.key(), keyed.value(), mark);
         return new Run(new Domain(keyed.variables(), keyed.has(), List.of(), order), new Val.Data(element));
     }
 
@@ -161,18 +221,19 @@ final class Maps {
         Val function = call.nonNull(1);
         Datum value = map.extent().equals(Literal.FALSE)
                 ? map.value()
-                : Sequences.purely(
-                        call,
+                : element(
+                        Views.without(call, call.argument(0)),
                         run(map, "keySet").domain(),
-                        inner -> inner.datum(present(
-                                inner,
-                                inner.applied(
-                                        BiFunction.class,
-                                        function,
-                                        inner.path(),
-                                        new Val.Data(map.key()),
-                                        new Val.Data(map.value())))));
-        Store.write(call, call.argument(0), new Val.Data(apart(map.with(map.extent(), value))));
+                        inner -> inner.applied(
+                                BiFunction.class,
+                                function,
+                                inner.path(),
+                                new Val.Data(map.key()),
+                                new Val.Data(map.value())));
+        Store.write(
+                call,
+                call.argument(0),
+                new Val.Data(apart(map.with(map.extent(), value instanceof Datum.Nothing ? map.value() : value))));
         return Val.Poison.WORD;
     }
 
@@ -183,7 +244,9 @@ final class Maps {
         Term goes = keyed.extent().equals(Literal.FALSE)
                 ? Literal.FALSE
                 : Sequences.purely(
-                        call, run.domain(), inner -> inner.holds(Predicate.class, test, inner.path(), run.element()));
+                        Views.without(call, view.map),
+                        run.domain(),
+                        inner -> inner.holds(Predicate.class, test, inner.path(), run.element()));
         Store.write(
                 call,
                 view.map,

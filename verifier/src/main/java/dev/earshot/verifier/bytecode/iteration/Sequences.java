@@ -286,6 +286,7 @@ final class Sequences {
         Run run = merged(runs).apart();
         Domain domain = run.domain();
         Domain.Restated other = domain.another();
+        int refused = call.machine().refusals.mark();
         Val sign;
         try {
             sign = purely(
@@ -303,7 +304,7 @@ final class Sequences {
         } catch (Machine.NeverReturns always) {
             return runs;
         }
-        if (sign instanceof Val.Poison) {
+        if (sign instanceof Val.Poison || call.machine().refusals.mark() != refused) {
             return runs;
         }
         List<Ranking.Key> keys = ClosedForms.sortKeys(

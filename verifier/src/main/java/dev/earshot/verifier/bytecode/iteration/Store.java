@@ -59,9 +59,7 @@ final class Store {
                             Keys.find(keyed(call, owner), entry.key()).value()));
         }
         if (value instanceof Val.Slice slice) {
-            if (!read(call, slice.list()).equals(slice.whole())) {
-                throw new Unreadable("a part of a list is used after the list has changed; copy it first", call.name());
-            }
+            read(call, slice.token());
             return slice.part();
         }
         if (!(value instanceof Val.Either either)) {
@@ -112,15 +110,28 @@ final class Store {
 
     /** Gives the object a new content, in which the entries at some keys are other objects than before. */
     static void write(Call call, Val reference, Val content, java.util.function.Function<Datum, Term> isReplaced) {
-        Set<Val.Cell> roots = roots(call, reference).keySet();
-        int depth =
-                roots(call, reference).values().stream().min(Integer::compare).orElse(0);
+        Views.spoil(call, reference, null);
+        replace(call, reference, content, isReplaced);
+    }
+
+    /** Refuses an object that must not change. An immutable one throws even where a method would leave it as it is. */
+    static void requireMutable(Call call, Val reference) {
+        assign(call.in(new LinkedHashMap<>(call.heap())), reference, read(call, reference), Literal.TRUE, 0);
+    }
+
+    /** Whether an object with these roots may be the other one, or lie in it. */
+    static boolean liesWithin(Map<Val.Cell, Integer> roots, Map<Val.Cell, Integer> other) {
+        return other.entrySet().stream().anyMatch(root -> roots.getOrDefault(root.getKey(), -1) >= root.getValue());
+    }
+
+    private static void replace(
+            Call call, Val reference, Val content, java.util.function.Function<Datum, Term> isReplaced) {
+        Map<Val.Cell, Integer> roots = roots(call, reference);
+        int depth = roots.values().stream().max(Integer::compare).orElse(0);
         for (Object key : List.copyOf(call.heap().keySet())) {
             if (key instanceof Val.Cell cell && held(call, cell).isReference()) {
                 call.heap().put(cell, leaves(held(call, cell), leaf -> {
-                    if (!(leaf instanceof Val.Entry entry)
-                            || roots(call, entry.owner()).entrySet().stream()
-                                    .noneMatch(root -> roots.contains(root.getKey()) && root.getValue() >= depth)) {
+                    if (!(leaf instanceof Val.Entry entry) || !liesWithin(roots(call, entry.owner()), roots)) {
                         return leaf;
                     }
                     // only for the same reference is it certain that the entry has left its collection
@@ -192,7 +203,21 @@ final class Store {
         Datum stored = moves
                 ? Datum.nullable(value.isSet(), owned(keyed(call, value.target())))
                 : call.datum(Accumulator.plain(value));
-        write(call, owner, new Val.Data(Keys.put(keyed(call, owner), key, stored)), other -> Keys.same(key, other));
+        Map<Val.Cell, Val> seen = new LinkedHashMap<>();
+        if (moves) {
+            Views.spoil(call, value, null);
+            leaves(value, leaf -> {
+                if (leaf instanceof Val.Cell cell
+                        && read(call, cell) instanceof Val.Data data
+                        && data.datum() instanceof Datum.Keyed keyed
+                        && !(Datum.target(keyed.value()) instanceof Datum.Keyed)) {
+                    seen.put(cell, immutable(keyed));
+                }
+                return leaf;
+            });
+        }
+        Views.spoil(call, owner, key);
+        replace(call, owner, new Val.Data(Keys.put(keyed(call, owner), key, stored)), other -> Keys.same(key, other));
         if (moves) {
             Val gone = new Val.Clash(
                     "a collection is used after it may have been put into another one; get it from there");
@@ -200,6 +225,10 @@ final class Store {
                 call.heap().put(value, new Val.Entry(owner, key));
             } else {
                 moved.forEach(cell -> call.heap().put(cell, gone));
+                // wherever they are now, they can be read until the entry changes
+                Val entry = new Val.Entry(owner, key);
+                seen.forEach((cell, content) ->
+                        call.heap().put(cell, new Val.Slice(entry, Views.token(call, entry), content, Val.Data.NULL)));
             }
         }
     }
@@ -231,12 +260,19 @@ final class Store {
                 && cell.made().elements().equals(call.path().elements());
     }
 
-    /** The cells in whose content the object may lie, each with how deep at most. */
+    /** The cells in whose content the object may lie, each with how deep. */
     static Map<Val.Cell, Integer> roots(Call call, Val value) {
         Map<Val.Cell, Integer> roots = new LinkedHashMap<>();
         if (value instanceof Val.Either either) {
             roots.putAll(roots(call, either.then()));
-            roots(call, either.otherwise()).forEach((root, depth) -> roots.merge(root, depth, Math::max));
+            roots(call, either.otherwise())
+                    .forEach((root, depth) -> roots.merge(root, depth, (a, b) -> {
+                        if (!a.equals(b)) {
+                            throw new Unreadable(
+                                    "a variable holds either a collection or a part of it; use a variable for each");
+                        }
+                        return a;
+                    }));
         } else if (value instanceof Val.Slice slice) {
             roots.putAll(roots(call, slice.list()));
         } else if (value instanceof Val.Entry entry) {

@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.models;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -47,6 +48,41 @@ public final class CollectionsModel {
 
     static <T> boolean contains(Collection<T> all, T wanted) {
         return StreamModel.anyMatch(all, element -> Objects.equals(wanted, element));
+    }
+
+    static <T> int indexOf(List<T> list, T wanted) {
+        for (int i = 0; i < list.size(); i++) {
+            if (wanted.equals(list.get(i))) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    static <T> int lastIndexOf(List<T> list, T wanted) {
+        int last = -1;
+        for (int i = 0; i < list.size(); i++) {
+            if (wanted.equals(list.get(i))) {
+                last = i;
+            }
+        }
+        return last;
+    }
+
+    static <T> void swap(List<T> list, int one, int other) {
+        T kept = list.get(one);
+        list.set(one, list.get(other));
+        list.set(other, kept);
+    }
+
+    static <T> boolean addElements(Collection<T> target, T[] more) {
+        boolean grows = false;
+        for (T element : more) {
+            if (target.add(element)) {
+                grows = true;
+            }
+        }
+        return grows;
     }
 
     static <T> boolean containsAll(Collection<T> all, Collection<T> wanted) {

@@ -27,6 +27,26 @@ public final class MapModel {
         return map.containsKey(key) ? map.put(key, value) : null;
     }
 
+    static <K, V> boolean replace(Map<K, V> map, K key, V expected, V value) {
+        boolean matches = holds(map, key, expected);
+        if (matches) {
+            map.put(key, value);
+        }
+        return matches;
+    }
+
+    static <K, V> boolean remove(Map<K, V> map, K key, V expected) {
+        boolean matches = holds(map, key, expected);
+        if (matches) {
+            map.remove(key);
+        }
+        return matches;
+    }
+
+    private static <K, V> boolean holds(Map<K, V> map, K key, V expected) {
+        return map.containsKey(key) && Objects.equals(map.get(key), expected);
+    }
+
     static <K, V> void putAll(Map<K, V> map, Map<K, V> other) {
         other.forEach(map::put);
     }
@@ -62,11 +82,15 @@ public final class MapModel {
         return value;
     }
 
+    private static <K, V> Map.Entry<K, V> copy(Map.Entry<K, V> entry) {
+        return Map.entry(entry.getKey(), entry.getValue());
+    }
+
     static <K, V> Map.@Nullable Entry<K, V> firstEntry(Map<K, V> map) {
-        return map.entrySet().stream().findFirst().orElse(null);
+        return map.entrySet().stream().findFirst().map(MapModel::copy).orElse(null);
     }
 
     static <K, V> Map.@Nullable Entry<K, V> lastEntry(Map<K, V> map) {
-        return map.entrySet().stream().reduce((a, b) -> b).orElse(null);
+        return map.entrySet().stream().reduce((a, b) -> b).map(MapModel::copy).orElse(null);
     }
 }

@@ -130,7 +130,9 @@ public final class Keys {
 
     /** Over the variables of a, if they suffice; null if the two are of different kinds. */
     static @Nullable Datum join(Term condition, Datum.Keyed a, Datum.Keyed b) {
-        if (a.origin().family() != b.origin().family() || Conditionals.join(condition, a.key(), b.key()) == null) {
+        if (a.origin().family() != b.origin().family()
+                || a.origin().or(b.origin()).type() == Object.class
+                || Conditionals.join(condition, a.key(), b.key()) == null) {
             return null;
         }
         Datum.Keyed left = covering(a, b.key());

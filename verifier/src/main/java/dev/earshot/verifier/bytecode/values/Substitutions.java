@@ -25,7 +25,8 @@ public final class Substitutions {
                     change.apply(either.condition()), map(either.then(), change), map(either.otherwise(), change));
         }
         if (value instanceof Val.Slice slice) {
-            return new Val.Slice(map(slice.list(), change), map(slice.whole(), change), map(slice.part(), change));
+            return new Val.Slice(
+                    map(slice.list(), change), slice.token(), map(slice.part(), change), map(slice.start(), change));
         }
         if (value instanceof Val.Entry entry) {
             return new Val.Entry(map(entry.owner(), change), entry.key().map(change));

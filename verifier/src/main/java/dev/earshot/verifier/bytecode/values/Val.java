@@ -180,8 +180,12 @@ public sealed interface Val {
     /** The collection that another one holds at a key. */
     record Entry(Val owner, Datum key) implements Val {}
 
-    /** A part of a list, which is valid while the list has the content that it had. */
-    record Slice(Val list, Val whole, Val part) implements Val {}
+    /**
+     * What is seen of a collection until a change spoils the token.
+     *
+     * @param start of a sublist, the index at which it starts
+     */
+    record Slice(Val list, Val token, Val part, Val start) implements Val {}
 
     /** One of two collections that cannot be joined without the heap. */
     record Either(Term condition, Val then, Val otherwise) implements Val {

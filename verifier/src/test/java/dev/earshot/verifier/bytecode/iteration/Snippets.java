@@ -24,12 +24,13 @@ final class Snippets {
         StringBuilder source = new StringBuilder(
                 "import dev.earshot.specs.*; import java.util.*; import java.util.function.*; import java.util.stream.*; public class Snippet {\n");
         bodies.forEach((name, body) -> source.append(
-                "public static final class %s<V extends Comparable<V>> extends %s<V> { protected void %s { %s } }\n"
+                "public static final class %s<V extends Comparable<V>> extends %s<V> { %s protected void %s { %s } }\n"
                         .formatted(
                                 name,
                                 name.startsWith("Stored") ? Keeping.class.getName() : Folding.class.getName(),
+                                body.substring(0, Math.max(0, body.indexOf('§'))),
                                 body.contains("out.") ? "send(Outbox<M<V>> out)" : "update(Mailbox<M<V>> in)",
-                                body)));
+                                body.substring(body.indexOf('§') + 1))));
         Path file = Files.writeString(directory.resolve("Snippet.java"), source + "}");
         String classPath =
                 System.getProperty("java.class.path") + File.pathSeparator + System.getProperty("jdk.module.path", "");

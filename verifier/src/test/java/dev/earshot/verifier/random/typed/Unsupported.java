@@ -15,7 +15,7 @@ record Unsupported(String name, String named, String declaration) implements Jav
             new Unsupported("Object", "Object", ""),
             new Unsupported("java.math.BigDecimal", "BigDecimal", ""),
             new Unsupported("Deque<Integer>", "Deque", ""),
-            new Unsupported("Queue<Pid>", "Queue", ""),
+            new Unsupported("Collection<Pid>", "Collection", ""),
             new Unsupported("Collection<Pid>", "Collection", ""),
             new Unsupported("PidMap<PidSet>", "PidMap", ""),
             new Unsupported("PidMap<PidMap<Integer>>", "PidMap", ""),
