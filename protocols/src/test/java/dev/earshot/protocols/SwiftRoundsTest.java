@@ -103,6 +103,45 @@ class SwiftRoundsTest {
         }
     }
 
+    private static String failureOf(Synchroniser faulty) {
+        return run(protocol("LastVoting"), PATIENT.withSynchroniser(process -> faulty), 0, 0, 2)
+                .failure()
+                .orElseThrow()
+                .getMessage();
+    }
+
+    @Test
+    void a_synchroniser_that_spins_or_throws_an_error_fails_its_process() {
+        Synchroniser polling = progress -> () -> {
+            progress.wakeAfter(1);
+            return false;
+        };
+        Synchroniser echoing = progress -> () -> {
+            progress.signalAll(0);
+            return false;
+        };
+        Synchroniser throwing = progress -> {
+            throw new Error("unfinished");
+        };
+
+        assertThat(failureOf(polling)).contains("spins in round 1 of p", "100000 alarms and signals");
+        assertThat(failureOf(echoing)).contains("spins in round 1 of p", "100000 alarms and signals");
+        assertThat(failureOf(progress -> () -> true)).contains("spins", "closed without any wait");
+        assertThat(failureOf(throwing)).endsWith("threw Error: unfinished in round 1 of p0");
+    }
+
+    @Test
+    void steady_polling_is_no_spinning() {
+        Synchroniser polling = progress -> () -> {
+            progress.wakeAfter(15_000);
+            return false;
+        };
+
+        assertThat(run(protocol("LastVoting"), PATIENT.withSynchroniser(process -> polling), 0, 0, 2)
+                        .failure())
+                .isEmpty();
+    }
+
     /** Closes rounds, sets alarms and signals at random. */
     private static Synchroniser erratic(Context process) {
         RandomGenerator random = process.random();

@@ -6,6 +6,7 @@ import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.loading.StaleClasses;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -17,11 +18,25 @@ import org.jspecify.annotations.Nullable;
 final class Pacing implements Synchroniser.Progress {
     static final long NEVER = Long.MAX_VALUE;
 
+    /** The most alarms and signals in a second. A pacer that spins would keep virtual time from reaching its limit. */
+    private static final int MAX_EVENTS = 100_000;
+
+    /** The most rounds that a pacer closes without ever waiting, apart from those with enough messages or a lag. */
+    private static final int MAX_RUSHED = 1_000;
+
+    private static final long SECOND = 1_000_000_000;
+
     private final Rounds<?> rounds;
     private final Synchroniser synchroniser;
     private Synchroniser.@Nullable Pacer pacer;
     private boolean isCalled;
     private boolean hasEnough;
+
+    /** The second of the instance in which the events are counted. */
+    private long second;
+
+    private int events;
+    private int rushed;
 
     /** When the pacer wants to be woken. */
     long alarm = NEVER;
@@ -33,7 +48,16 @@ final class Pacing implements Synchroniser.Progress {
 
     boolean closes(boolean enough) {
         hasEnough = enough;
-        return ask(Synchroniser.Pacer::closes);
+        boolean closes = ask(Synchroniser.Pacer::closes);
+        if (!closes || rounds.expired) {
+            rushed = 0;
+        } else if (!enough && highest() == round() && rounds.context.enforced == null && ++rushed > MAX_RUSHED) {
+            throw blame(
+                    "spins",
+                    ": more than " + MAX_RUSHED
+                            + " rounds closed without any wait; let closes() wait for messages or a time");
+        }
+        return closes;
     }
 
     void opened() {
@@ -44,6 +68,7 @@ final class Pacing implements Synchroniser.Progress {
 
     void wake() {
         alarm = NEVER;
+        countEvent();
         tell(Synchroniser.Pacer::woken);
     }
 
@@ -61,17 +86,35 @@ final class Pacing implements Synchroniser.Progress {
                 pacer = Objects.requireNonNull(synchroniser.forInstance(this), "forInstance returned null");
             }
             return question.test(pacer);
-        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError thrown) {
-            if (rounds.isOthersCode()) {
+        } catch (Throwable thrown) {
+            if (rounds.isOthersCode() || thrown instanceof RefusedException) {
                 throw thrown;
             }
-            throw new RefusedException(
-                    "the synchroniser " + synchroniser.getClass().getName() + " threw "
-                            + thrown.getClass().getSimpleName() + ": " + ProtocolException.message(thrown)
-                            + " in round " + (round() + 1) + " of " + self());
+            throw blame(
+                    "threw " + thrown.getClass().getSimpleName() + ": " + ProtocolException.message(thrown),
+                    StaleClasses.advice(thrown));
         } finally {
             isCalled = false;
         }
+    }
+
+    private void countEvent() {
+        if (elapsed() / SECOND != second) {
+            second = elapsed() / SECOND;
+            events = 0;
+        }
+        if (++events > MAX_EVENTS) {
+            throw blame(
+                    "spins",
+                    ": more than " + MAX_EVENTS
+                            + " alarms and signals in a second; set longer alarms, and do not signal after every event");
+        }
+    }
+
+    private RefusedException blame(String fault, String advice) {
+        return new RefusedException(
+                "the synchroniser " + synchroniser.getClass().getName() + " " + fault + " in round " + (round() + 1)
+                        + " of " + self() + advice);
     }
 
     /** An effect outside a call would go to whichever instance has its turn. */
@@ -152,6 +195,7 @@ final class Pacing implements Synchroniser.Progress {
         if (to.index() >= n() || to.equals(self())) {
             throw new IllegalArgumentException("a signal to " + to + ", which is no other process of the group");
         }
+        countEvent();
         rounds.effects.send(to.index(), round(), rounds.progress(), new Signal(value));
     }
 }

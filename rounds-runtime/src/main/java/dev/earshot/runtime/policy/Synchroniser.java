@@ -7,7 +7,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Decides when the rounds of one process close. It sees no message of the algorithm, cannot skip a round, and is not
  * asked before the enforced condition holds. So it only chooses heard-of sets, and proofs apply whatever it does.
- * One thread at a time calls it. If it throws, the process fails in that instance.
+ * One thread at a time calls it. If it throws or spins, the process fails in that instance.
  */
 @NullMarked
 @FunctionalInterface
