@@ -80,6 +80,23 @@ class SynchroniserTest {
     }
 
     @Test
+    void late_starts_and_skewed_delays_cost_no_timeout() throws IOException {
+        Files.writeString(folder.resolve("e.yaml"), """
+                protocol: Paxos
+                n: 4
+                delay: exponential(1ms, mean 20ms)
+                start: spread(20ms)
+                timeout: 10s
+                instances: 500
+                limit: 10000s
+                repetitions: 1
+                """);
+
+        assertThat(ask("experiment e.yaml --out out").exit()).isZero();
+        assertThat(timeoutsOfFirstRun()).isZero();
+    }
+
+    @Test
     void phi_with_threshold_one_expires_in_a_tenth_of_the_last_rounds() throws IOException {
         Files.writeString(folder.resolve("e.yaml"), """
                 protocol: Toy(k=1)
@@ -94,9 +111,12 @@ class SynchroniserTest {
                                 + folder.relativize(Javac.compiled(folder, "Toy", Planted.ALGORITHM)))
                         .exit())
                 .isZero();
+        assertThat(timeoutsOfFirstRun()).isBetween(140, 280);
+    }
+
+    private int timeoutsOfFirstRun() throws IOException {
         List<String> lines = Files.readAllLines(folder.resolve("out/runs.csv"));
         int column = List.of(lines.get(0).split(",")).indexOf("closed_timeout");
-        assertThat(Integer.parseInt(lines.get(1).replaceAll("\"[^\"]*\"", "").split(",")[column]))
-                .isBetween(140, 280);
+        return Integer.parseInt(lines.get(1).replaceAll("\"[^\"]*\"", "").split(",", -1)[column]);
     }
 }

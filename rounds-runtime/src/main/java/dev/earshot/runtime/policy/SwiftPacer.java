@@ -13,11 +13,16 @@ import org.jspecify.annotations.NullMarked;
 @Internal
 @NullMarked
 public final class SwiftPacer implements Synchroniser.Pacer {
-    /** The time until a process first lags is at least one message delay. It waits this many times as long. */
+    /** The time until a process first lags estimates a message delay. It waits this many times as long. */
     private static final int DELAYS = 10;
 
-    /** For a process that lags from its start, and has measured no delay. */
-    private static final long LEAST_NANOS = 1_000_000;
+    /** A late start or one fast message makes that estimate too low, so it waits at least this part of the timeout. */
+    private static final int LEAST_PART = 32;
+
+    /** The range of that minimum, since a timeout may be tiny or infinite. */
+    private static final long LEAST_FROM_NANOS = 1_000_000;
+
+    private static final long LEAST_TO_NANOS = 1_000_000_000;
 
     /** It waits at most this part of the timeout. */
     private static final int PART = 8;
@@ -55,7 +60,8 @@ public final class SwiftPacer implements Synchroniser.Pacer {
         if (lag > 0 && awaited == 0) {
             awaited = progress.highest();
             if (patience == 0) {
-                patience = Math.max(LEAST_NANOS, DELAYS * progress.elapsed());
+                long least = Math.max(LEAST_FROM_NANOS, Math.min(progress.timeout() / LEAST_PART, LEAST_TO_NANOS));
+                patience = Math.max(least, DELAYS * progress.elapsed());
             }
             progress.wakeAfter(Math.min(patience, 1 + progress.timeout() / PART));
         }
