@@ -202,7 +202,25 @@ public final class ClosedForms {
             unknowns.add(new Domain(List.of(flag), Literal.TRUE, List.of(), Ranking.UNKNOWN));
             return flag;
         }
-        return tryBefore(recurrence);
+        Term before = tryBefore(recurrence);
+        return isOpen(before) ? atOwnKey(recurrence, before) : before;
+    }
+
+    /** If each iteration changes only the entry at its own element, it finds that entry as it was at the start. */
+    private Term atOwnKey(Recurrence recurrence, Term otherwise) {
+        if (recurrence.keys().size() != 1
+                || domain.variables().size() != 1
+                || !recurrence
+                        .keys()
+                        .get(0)
+                        .sort()
+                        .equals(domain.variables().get(0).sort())) {
+            return otherwise;
+        }
+        Term isOwn = Terms.eq(recurrence.keys().get(0), domain.variables().get(0));
+        return Validity.follows(Terms.not(isOwn), Terms.eq(recurrence.step(), recurrence.current()))
+                ? Terms.ite(isOwn, recurrence.initial(), otherwise)
+                : otherwise;
     }
 
     private Term tryBefore(Recurrence recurrence) {

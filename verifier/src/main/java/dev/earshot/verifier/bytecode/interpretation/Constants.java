@@ -103,13 +103,21 @@ public final class Constants {
         return Parts.any(value, owners::containsKey);
     }
 
+    /** The rows of an array belong to its owner, unless they are held twice. */
+    private Datum element(Object whole, Object part, Set<Object> sharers) {
+        if (part != null && part.getClass().isArray() && whole.getClass().isArray() && sharers.isEmpty()) {
+            return owners.put(part, owners.get(whole)) == null ? keyed(part, part.getClass(), sharers) : null;
+        }
+        return datum(part);
+    }
+
     /** A collection or array as data; null if it is too large, or holds what is none. */
     Datum keyed(Object object, Class<?> type, Set<Object> sharers) {
         Datum.Keyed keyed = Keys.empty(type);
         Object[] parts = Parts.of(object);
         try {
             for (int i = 0; i < parts.length; i++) {
-                Datum part = parts[i] == null && type.isArray() ? Datum.Maybe.NULL : datum(parts[i]);
+                Datum part = parts[i] == null && type.isArray() ? Datum.Maybe.NULL : element(object, parts[i], sharers);
                 Datum value = object instanceof Map<?, ?> ? datum(parts[++i]) : Keys.NOTHING;
                 if (part == null
                         || value == null

@@ -4,6 +4,7 @@ import dev.earshot.specs.Parameter;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.values.ArrayLengths;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Fitting;
@@ -11,7 +12,6 @@ import dev.earshot.verifier.bytecode.values.Gathering;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
@@ -27,7 +27,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** What an algorithm is made of: state variables, parameters, constants, and a live process. */
 public final class Model {
@@ -265,34 +264,22 @@ public final class Model {
         return layouts.hasCollections;
     }
 
-    /** An array to which {@code init} gives a length that depends on n alone must keep that length. */
+    /** Applies {@link ArrayLengths} at the end of a step. */
     public void fixLengths(Call end) {
+        ArrayLengths.Obligations obligations = (path, holds, what) ->
+                end.machine().target.require(Definedness.Kind.MODELLED, holds, what, path, end.site(), false);
         variables.replaceAll((field, variable) -> {
-            Val value = end.heap().get(field);
-            if (field.getType().isArray()
-                    && variable.layout() instanceof Layout.Maybe reference
-                    && reference.content() instanceof Layout.Keyed array
-                    && value.target() instanceof Val.Data data
-                    && data.datum() instanceof Datum.Keyed given) {
-                array.length()
-                        .ifPresent(length -> end.machine()
-                                .target
-                                .require(
-                                        Definedness.Kind.MODELLED,
-                                        Terms.implies(value.isSet(), Terms.eq(length, given.extent())),
-                                        "the array " + field.getName() + " keeps its length",
-                                        end.path(),
-                                        end.site(),
-                                        false));
-                if (end.machine().target.kind == Target.Kind.INIT
-                        && given.extent().free().isEmpty()
-                        && Set.of(Function.N).containsAll(Rewriting.functions(given.extent()))) {
-                    Layout fixed = new Layout.Keyed(
-                            array.type(), array.key(), array.extent(), array.content(), Optional.of(given.extent()));
-                    return new StateVariable(variable.name(), new Layout.Maybe(reference.present(), fixed, false));
-                }
+            if (!(end.heap().get(field) instanceof Val.Data data)) {
+                return variable;
             }
-            return variable;
+            end.heap()
+                    .put(
+                            field,
+                            new Val.Data(ArrayLengths.kept(
+                                    obligations, end.path(), field.getName(), variable.layout(), data.datum())));
+            return end.machine().target.kind == Target.Kind.INIT
+                    ? new StateVariable(variable.name(), ArrayLengths.fixed(variable.layout(), data.datum()))
+                    : variable;
         });
     }
 
