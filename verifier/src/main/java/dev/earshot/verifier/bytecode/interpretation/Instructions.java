@@ -306,7 +306,7 @@ public final class Instructions {
         }
     }
 
-    /** All other instructions are about float and double, or arrays. */
+    /** All other instructions are about float and double. */
     private static void floating(Step step, int opcode) {
         StackFrame frame = step.frame();
         boolean constant = opcode >= Opcodes.FCONST_0 && opcode <= Opcodes.DCONST_1;
@@ -319,9 +319,9 @@ public final class Instructions {
                 || opcode == Opcodes.F2D
                 || opcode == Opcodes.F2L
                 || opcode == Opcodes.D2L;
-        boolean array = opcode == Opcodes.MULTIANEWARRAY;
+
         step.push(wide ? 2 : 1, operands, () -> {
-            throw array ? new Unreadable(ARRAYS) : floating();
+            throw floating();
         });
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.ToyBudget;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.bytecode.Reader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +40,7 @@ class CollectionVerdictsTest {
     }
 
     private static List<Verdict> verdicts(String name) throws ClassNotFoundException {
+        assertThat(Reader.create().read(compiled.protocol(name)).refusals()).isEmpty();
         return ToyBudget.verifier(20).verify(compiled.protocol(name)).claims().stream()
                 .map(claim -> claim.verdict())
                 .toList();
