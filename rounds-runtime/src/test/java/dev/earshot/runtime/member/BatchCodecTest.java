@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.NullMessage;
+import dev.earshot.runtime.policy.Signal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyLastVoting;
 import dev.earshot.specs.toy.ToyLastVoting.Stamped;
@@ -39,6 +40,17 @@ class BatchCodecTest {
         assertThat(Arrays.copyOf(read.instances, 7)).isEqualTo(Arrays.copyOf(batch.instances, 7));
         assertThat(Arrays.copyOf(read.rounds, 7)).isEqualTo(Arrays.copyOf(batch.rounds, 7));
         assertThat(Arrays.copyOf(read.payloads, 7)).isEqualTo(Arrays.copyOf(batch.payloads, 7));
+    }
+
+    @Test
+    void a_signal_has_these_bytes_in_version_two_and_none_in_version_one() {
+        byte[] frozen = {2, 2, 0, 14, 6, 2, 9};
+        Batch read = codec.read(frozen);
+
+        assertThat(read.payloads[0]).isEqualTo(new Signal(-5));
+        assertThat(codec.write(read)).isEqualTo(frozen);
+        frozen[0] = 1;
+        assertThatThrownBy(() -> codec.read(frozen)).isInstanceOf(MalformedException.class);
     }
 
     @Test
