@@ -184,7 +184,7 @@ class VerifyTest {
 
             NOTHING CLAIMED  Hasty has no claims, so nothing was verified; give mine.Hasty a nested Specification
 
-            note: no claim speaks of what is put out; those of Consensus do, and claims may ask for p.output()
+            note: no claim mentions the output; use Consensus.claim, or p.output() in a claim
 
             FAILED  Hasty has no claims
             RESULT proved=0 refuted=0 unknown=0 given=0 not_inductive=0 vacuous=0 reached=0 refused=0 claims=0 protocols=1 obligations=0 cached=0 effort=0

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.StringJoiner;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -354,6 +355,27 @@ public final class Mailbox<M> implements Iterable<M> {
         }
         if (best == null) {
             throw empty("maxBy(key)");
+        }
+        return best;
+    }
+
+    /**
+     * As {@link #maxBy(IntTerm)}, for a key of type {@code long}.
+     *
+     * @throws NoSuchElementException if nothing was heard
+     */
+    public M maxByLong(ToLongFunction<M> key) {
+        M best = null;
+        long bestKey = 0;
+        for (M message : this) {
+            long ofMessage = key.applyAsLong(message);
+            if (best == null || ofMessage > bestKey) {
+                best = message;
+                bestKey = ofMessage;
+            }
+        }
+        if (best == null) {
+            throw empty("maxByLong(key)");
         }
         return best;
     }

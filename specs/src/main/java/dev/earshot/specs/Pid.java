@@ -1,6 +1,8 @@
 package dev.earshot.specs;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The identity of a process: one of p0, p1, … p(n-1).
@@ -9,6 +11,11 @@ import java.util.Arrays;
  * or compares identities treats processes differently and is outside what can be proved for every n.
  */
 public final class Pid {
+    /** An index this far beyond all others is kept alone, so that a stray number does not fill the heap. */
+    private static final int SPARSE = 1 << 16;
+
+    private static final Map<Integer, Pid> FAR = new HashMap<>();
+
     private static volatile Pid[] interned = {};
 
     private final int index;
@@ -32,10 +39,14 @@ public final class Pid {
             throw new IllegalArgumentException("process index " + index + " is negative; processes count from 0");
         }
         Pid[] known = interned;
+        if (index - SPARSE >= known.length) {
+            return FAR.computeIfAbsent(index, Pid::new);
+        }
         if (index >= known.length) {
             Pid[] grown = Arrays.copyOf(known, Math.max(16, Math.max(index + 1, 2 * known.length)));
             for (int i = known.length; i < grown.length; i++) {
-                grown[i] = new Pid(i);
+                Pid far = FAR.remove(i);
+                grown[i] = far == null ? new Pid(i) : far;
             }
             interned = grown;
             known = grown;

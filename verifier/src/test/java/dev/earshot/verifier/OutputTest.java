@@ -191,7 +191,7 @@ class OutputTest {
 
     @Test
     void a_note_tells_that_no_claim_speaks_of_what_is_put_out() {
-        String note = "no claim speaks of what is put out; those of Consensus do, and claims may ask for p.output()";
+        String note = "no claim mentions the output; use Consensus.claim, or p.output() in a claim";
 
         assertThat(reading(Honest::new, spec -> spec.property("one", g -> g.n() > 0))
                         .notes())

@@ -65,7 +65,6 @@ final class Output {
     Optional<String> note() {
         return isEmpty || machine.isOutputClaimed()
                 ? Optional.empty()
-                : Optional.of("no claim speaks of what is put out; those of Consensus do, and claims may ask for"
-                        + " p.output()");
+                : Optional.of("no claim mentions the output; use Consensus.claim, or p.output() in a claim");
     }
 }

@@ -8,6 +8,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.FieldUses;
+import dev.earshot.verifier.bytecode.classes.Mentions;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.SourceLines;
 import dev.earshot.verifier.bytecode.classes.Unreadable;

@@ -73,7 +73,7 @@ final class Known {
                         "exists",
                         "forAll" -> Use.NOTHING;
                 case "min", "max", "smallest", "smallestMostOften", "countOf" -> Use.OWN_ORDER;
-                case "any", "maxBy" -> Use.PICK;
+                case "any", "maxBy", "maxByLong" -> Use.PICK;
                 case "has", "from", "iterator", "stream" -> Use.PROCESS;
                 case "senders", "union", "intersection" -> Use.NUMBER_OF_PROCESS;
                 default -> Use.ANYTHING;

@@ -2,10 +2,13 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.types.Kind;
+import dev.earshot.specs.types.ObjectClass;
+import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +29,9 @@ record Image(Class<?> type, List<@Nullable Object> parts) {
     static @Nullable Object of(@Nullable Object value) {
         if (value instanceof Optional<?> option) {
             return option.map(Image::of);
+        }
+        if (value != null && isNumberOption(value.getClass())) {
+            return new Image(value.getClass(), Collections.singletonList(component(value, 0)));
         }
         if (value instanceof PidMap<?> map) {
             return PidMap.of(map.values().size(), q -> of(map.get(q)));
@@ -63,8 +69,33 @@ record Image(Class<?> type, List<@Nullable Object> parts) {
         return map;
     }
 
+    /** To the logic, {@code OptionalInt} and {@code OptionalLong} are records of a number or null. */
+    static boolean isNumberOption(Class<?> type) {
+        return Kind.of(type) == Kind.OPTIONAL_NUMBER;
+    }
+
+    static Class<?> declared(Class<?> type, int index) {
+        if (isNumberOption(type)) {
+            return Number.class;
+        }
+        return type.isRecord()
+                ? RecordClass.of(type).erasure(index)
+                : ObjectClass.of(type).fields().get(index).getType();
+    }
+
+    static @Nullable Object component(Object whole, int index) {
+        if (whole instanceof Record) {
+            return RecordClass.of(whole.getClass()).get(whole, index);
+        }
+        Object[] parts = Parts.of(whole);
+        return index < parts.length ? parts[index] : null;
+    }
+
     @Override
     public String toString() {
+        if (isNumberOption(type)) {
+            return type.getSimpleName() + parts;
+        }
         StringJoiner text = new StringJoiner(", ", type.getSimpleName() + "[", "]");
         for (int i = 0; i < parts.size(); i++) {
             text.add(Parts.name(type, i) + "=" + parts.get(i));

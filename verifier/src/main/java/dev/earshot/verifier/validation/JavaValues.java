@@ -7,6 +7,7 @@ import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.RecordClass;
+import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Sort;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Between Java objects and what functions yield in a structure.
@@ -91,7 +93,7 @@ public final class JavaValues {
             write(maybe.content(), content == null ? ANYTHING : content, at, moment, filling, builder);
         } else if (layout instanceof Layout.Product product) {
             for (int i = 0; i < product.components().size(); i++) {
-                Object part = isOpen ? ANYTHING : Parts.of(object)[i];
+                Object part = isOpen ? ANYTHING : Image.component(object, i);
                 write(product.components().get(i), part, at, moment, filling, builder);
             }
         } else if (layout instanceof Layout.Choice choice) {
@@ -156,7 +158,11 @@ public final class JavaValues {
             return new Value.Process(((Pid) object).index());
         }
         if (sort instanceof Sort.Enumeration enumeration) {
-            return new Value.Constant(enumeration, ((Enum<?>) object).ordinal());
+            return new Value.Constant(
+                    enumeration,
+                    object instanceof String text
+                            ? enumeration.constants().indexOf('"' + text + '"')
+                            : ((Enum<?>) object).ordinal());
         }
         throw new IllegalArgumentException(object + " is no value of sort " + sort + " by itself");
     }
@@ -261,12 +267,7 @@ public final class JavaValues {
                 List<Object> parts = new ArrayList<>();
                 for (Datum part : product.components()) {
                     // code sees a short as an int, and may give an int for a long
-                    Class<?> declared = product.type().isRecord()
-                            ? RecordClass.of(product.type()).erasure(parts.size())
-                            : ObjectClass.of(product.type())
-                                    .fields()
-                                    .get(parts.size())
-                                    .getType();
+                    Class<?> declared = Image.declared(product.type(), parts.size());
                     parts.add(
                             declared.isPrimitive() && part instanceof Datum.Atom atom
                                     ? object(values.apply(atom.term(), Map.of()), declared, elements)
@@ -321,7 +322,10 @@ public final class JavaValues {
             return Pid.of(process.index());
         }
         if (value instanceof Value.Constant constant) {
-            return type.getEnumConstants()[constant.index()];
+            String name = constant.sort().constants().get(constant.index());
+            return type == String.class
+                    ? name.substring(1, name.length() - 1)
+                    : type.getEnumConstants()[constant.index()];
         }
         if (value instanceof Value.Element element) {
             return elements.of(element);
@@ -355,6 +359,10 @@ public final class JavaValues {
     }
 
     private static Object made(Class<?> type, List<Object> parts, BiPredicate<Object, Object> differ) {
+        if (Image.isNumberOption(type)) {
+            return Parts.make(
+                    ValueType.of(type), Stream.ofNullable(parts.get(0)).toArray());
+        }
         if (!type.isRecord()) {
             return ObjectClass.of(type).make(parts.toArray());
         }

@@ -34,7 +34,7 @@ final class Leaves {
             visitor.accept(plain.function().result(), object);
         } else if (layout instanceof Layout.Product product) {
             for (int i = 0; i < product.components().size(); i++) {
-                visit(product.components().get(i), Parts.of(object)[i], n, visitor);
+                visit(product.components().get(i), Image.component(object, i), n, visitor);
             }
         } else if (layout instanceof Layout.Choice choice) {
             choice.cases().stream()

@@ -5,7 +5,6 @@ import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Limits;
-import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
@@ -452,7 +451,7 @@ final class World implements JavaValues.Filling {
         if (layout instanceof Layout.Product product) {
             List<Object> parts = new ArrayList<>();
             for (int i = 0; i < product.components().size(); i++) {
-                parts.add(withoutNull(product.components().get(i), Parts.of(object)[i]));
+                parts.add(withoutNull(product.components().get(i), Image.component(object, i)));
             }
             return admitted(product, JavaValues.record(product.type(), parts));
         }

@@ -383,7 +383,7 @@ class LatenessTest {
         assertThat(found.rounds().get(1).stale()).isGreaterThan(5_000);
         assertThat(found.notes())
                 .containsExactly(
-                        "no claim speaks of what is put out; those of Consensus do, and claims may ask for p.output()",
+                        "no claim mentions the output; use Consensus.claim, or p.output() in a claim",
                         "executed 600 random runs of 6 phases with late messages as well, n=2,3,4: none breaks what is proved");
     }
 

@@ -10,6 +10,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -27,6 +28,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -166,6 +169,20 @@ public final class Constants {
         }
         if (object instanceof Enum<?> constant) {
             return new Datum.Atom(enumConstant(constant), constant.getDeclaringClass());
+        }
+        if (object instanceof String text && machine.model != null) {
+            Sort.Enumeration texts = machine.model.layouts.texts.get();
+            return texts.constants().contains('"' + text + '"')
+                    ? new Datum.Atom(Terms.constant(texts, '"' + text + '"'), String.class)
+                    : null;
+        }
+        if (object instanceof OptionalInt || object instanceof OptionalLong) {
+            Object[] content = Parts.of(object);
+            return new Datum.Product(
+                    object.getClass(), List.of(content.length == 0 ? Datum.Maybe.NULL : datum(content[0])));
+        }
+        if (object instanceof Pid first && first.index() == 0) {
+            return new Datum.Atom(Terms.apply(Function.IN_TURN, Terms.integer(0)), Pid.class);
         }
         if (object instanceof Pid) {
             throw new Unreadable("the process " + object

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
@@ -20,6 +21,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import org.objectweb.asm.Type;
@@ -103,7 +105,7 @@ public final class Equality {
     /** Whether the method was written by an author, and not by the JDK, the library, or the compiler for a record. */
     private static boolean isWritten(Machine machine, Method method) {
         Class<?> owner = method.getDeclaringClass();
-        if (ClassFiles.isOfJdk(owner) || owner == PidSet.class || owner == PidMap.class) {
+        if (ClassFiles.isOfJdk(owner) || owner == Pid.class || owner == PidSet.class || owner == PidMap.class) {
             return false;
         }
         return !owner.isRecord() || !isStructural(machine.files.code(method));
@@ -302,6 +304,12 @@ public final class Equality {
     }
 
     private static Term atoms(Datum.Atom a, Datum.Atom b) {
+        if (a.type() == String.class != (b.type() == String.class)
+                && (a.term().sort() instanceof Sort.Values || b.term().sort() instanceof Sort.Values)) {
+            throw new Unreadable(
+                    "a string constant is compared with a value from outside; use Optional or null in place of the constant",
+                    "equals");
+        }
         boolean open = a.term().sort() instanceof Sort.Values || b.term().sort() instanceof Sort.Values;
         if (open && !a.term().sort().equals(b.term().sort())) {
             throw new Unreadable(
@@ -345,6 +353,9 @@ public final class Equality {
                     call.path(),
                     call.site());
             return Invocations.ofObject(natural, Comparable.class);
+        }
+        if (ordering instanceof ComparatorKey.Written written) {
+            return call.applied(Comparator.class, written.comparator(), call.path(), a, b);
         }
         if (ordering instanceof ComparatorKey.By by) {
             Val left = call.applied(by.functional(), by.key(), call.path(), a);

@@ -101,13 +101,16 @@ public final class Instructions {
                 return Val.of(Terms.integer(number), long.class);
             }
             if (value instanceof String) {
-                return new Val.Live(value);
+                return step.machine().constants.of(value);
+            }
+            if (value instanceof Double number) {
+                return Fractions.constant(number);
             }
             if (value instanceof Type type && type.getSort() == Type.OBJECT) {
                 return new Val.Live(ClassFiles.load(
                         type.getInternalName(), step.activation().code.owner()));
             }
-            if (value instanceof Float || value instanceof Double) {
+            if (value instanceof Float) {
                 throw new Unreadable(FLOATING, value.toString(), value + "f", "double", "float");
             }
             throw new Unreadable("a constant of a kind that is not read");
@@ -168,6 +171,9 @@ public final class Instructions {
         } else if (opcode == Opcodes.I2L) {
             Val value = frame.pop();
             step.push(2, List.of(value), () -> Val.of(integer(value), long.class));
+        } else if (opcode == Opcodes.L2I) {
+            Val value = frame.pop();
+            step.push(1, List.of(value), () -> Val.integer(kept(step, int.class, integer(value))));
         } else if (opcode == Opcodes.LCMP) {
             List<Val> operands = frame.pop(2);
             step.push(1, operands, () -> {
@@ -203,6 +209,9 @@ public final class Instructions {
         int size = type == 1 || type == 3 ? 2 : 1;
         List<Val> operands = frame.pop(unary ? 1 : 2);
         step.push(size, operands, () -> {
+            if (type == 3) {
+                return Fractions.execute(step.call("", "", operands), opcode);
+            }
             if (type > 1) {
                 throw floating();
             }
@@ -238,7 +247,7 @@ public final class Instructions {
                 // the smallest integer has no opposite
                 yield b == Literal.of(-1) ? kept(step, type, quotient, a) : quotient;
             }
-            default -> divided(step, "%", a, b, Terms::mod);
+            default -> b == Terms.n() ? Ranges.remainder(step.machine(), a) : divided(step, "%", a, b, Terms::mod);
         };
     }
 
@@ -295,7 +304,7 @@ public final class Instructions {
                     throw new Unreadable("synchronized; rounds run alone, leave the lock out", "synchronized");
                 });
             }
-        } else if (opcode == Opcodes.L2I || opcode >= Opcodes.I2B && opcode <= Opcodes.I2S) {
+        } else if (opcode >= Opcodes.I2B && opcode <= Opcodes.I2S) {
             Val value = frame.pop();
             step.push(1, List.of(value), () -> {
                 throw new Unreadable(
@@ -321,7 +330,7 @@ public final class Instructions {
                 || opcode == Opcodes.D2L;
 
         step.push(wide ? 2 : 1, operands, () -> {
-            throw floating();
+            return Fractions.execute(step.call("", "", operands), opcode);
         });
     }
 }

@@ -1,11 +1,13 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.Mentions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.formula.Function;
@@ -21,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Derives the layouts of fields from their types. */
@@ -63,7 +66,37 @@ final class Layouts {
     /** Whether all that arrives was once sent. A liar could send a map of another length, which no layout holds. */
     private final boolean isLate;
 
-    Layouts(Class<?> process, boolean isLate) {
+    /** The string constants of the code, in their order. */
+    final Supplier<Sort.Enumeration> texts;
+
+    private final boolean isAltered;
+
+    /** Whether strings come from outside. Otherwise each is a constant of the code, as no operation makes one. */
+    boolean hasOpenTexts() {
+        return isAltered || hasText(Place.of(scope.input()));
+    }
+
+    private static boolean hasText(Place place) {
+        return place.type().kind() == Kind.STRING
+                || place.recursion().isPresent()
+                || Stream.concat(place.parts().stream(), place.alternatives().stream())
+                        .anyMatch(Layouts::hasText);
+    }
+
+    Layouts(Protocol<?> protocol, boolean isLate) {
+        Class<?> process = protocol.type();
+        this.isAltered = protocol.isAltered();
+        this.texts = () -> new Sort.Enumeration(
+                "String",
+                Stream.concat(
+                                Stream.of(""),
+                                Mentions.of(protocol).stream()
+                                        .filter(String.class::isInstance)
+                                        .map(String.class::cast))
+                        .distinct()
+                        .sorted()
+                        .map(text -> '"' + text + '"')
+                        .toList());
         this.isLate = isLate;
         this.scope = Scope.of(process);
         for (Class<?> c = process; c != RoundProcess.class; c = c.getSuperclass()) {
@@ -141,7 +174,10 @@ final class Layouts {
             case BYTE, SHORT, INT, LONG, BIG_INTEGER -> new Layout.Plain(owner.function(name, Sort.INT), type.raw());
             case PID -> new Layout.Plain(owner.function(name, Sort.PID), type.raw());
             case ENUM -> new Layout.Plain(owner.function(name, Constants.sort(type.raw())), type.raw());
-            case STRING -> values(name, type.raw().getSimpleName(), owner);
+            case STRING ->
+                !hasOpenTexts()
+                        ? new Layout.Plain(owner.function(name, texts.get()), String.class)
+                        : values(name, type.raw().getSimpleName(), owner);
             case VARIABLE -> values(name, nameOf(type.variable()), owner);
             case PID_SET -> members(name, place, owner);
             case PID_MAP -> table(name, place, owner);
@@ -159,9 +195,18 @@ final class Layouts {
                 yield product(name, place, owner);
             }
             case RECORD -> product(name, place, owner);
+            case OPTIONAL_NUMBER ->
+                new Layout.Product(
+                        type.raw(),
+                        List.of(of(
+                                unused(name + ".value"),
+                                Place.of(ValueType.of(
+                                        Convert.box(place.parts().get(0).type().raw()))),
+                                false,
+                                owner)));
             case SEALED -> choice(name, place, owner);
             case FLOAT, DOUBLE -> throw Instructions.floating();
-            case CHAR, VOID, OPTIONAL_NUMBER, COLLECTION, OTHER ->
+            case CHAR, VOID, COLLECTION, OTHER ->
                 throw new Unreadable(
                         "type " + type.raw().getTypeName() + place.where()
                                 + " cannot be kept in a proof; use numbers, enums, records, lists, sets, maps, Optional, Pid or a type variable");

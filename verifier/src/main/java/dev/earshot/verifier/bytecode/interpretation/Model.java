@@ -39,7 +39,7 @@ public final class Model {
     private List<Definedness> derivedInRange = List.of();
 
     private final Optional<Layout> input;
-    private final Layouts layouts;
+    final Layouts layouts;
     private final Ranges ranges;
     private final int roundsPerPhase;
     private final List<Class<?>> rounds;
@@ -55,7 +55,7 @@ public final class Model {
         this.roundsPerPhase = protocol.rounds().size();
         this.rounds = List.copyOf(protocol.rounds());
         this.altered = protocol.isAltered();
-        this.layouts = new Layouts(sample.getClass(), isLate);
+        this.layouts = new Layouts(protocol, isLate);
         for (Field field : protocol.fields().fields()) {
             variables.put(field, new StateVariable(field.getName(), layouts.ofField(field)));
         }

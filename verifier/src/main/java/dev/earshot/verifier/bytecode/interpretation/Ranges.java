@@ -275,4 +275,24 @@ public final class Ranges {
             leaves.add(term);
         }
     }
+
+    /** The values that a term can have, by the types of its parts and the limits of the engines. */
+    public static IntegerRange of(Machine machine, Term term) {
+        return IntegerRange.of(term, machine.model.ranges()::leaf);
+    }
+
+    /** The remainder of a division by n, which has the sign of the dividend. */
+    static Term remainder(Machine machine, Term number) {
+        return IntegerRange.of(0, Long.MAX_VALUE).contains(of(machine, number))
+                ? modulo(number)
+                : Terms.ite(
+                        Terms.le(Terms.integer(0), number),
+                        modulo(number),
+                        Terms.mul(-1, modulo(Terms.mul(-1, number))));
+    }
+
+    /** The number modulo n, from 0 to n - 1. */
+    public static Term modulo(Term number) {
+        return Terms.apply(Function.POSITION, Terms.apply(Function.IN_TURN, number));
+    }
 }

@@ -39,6 +39,11 @@ final class ComparatorMeanings {
                 comparator,
                 "comparingLong(ToLongFunction)",
                 call -> order(new ComparatorKey.By(ToLongFunction.class, call.argument(0), natural)));
+        table.add(
+                comparator,
+                "thenComparingLong(ToLongFunction)",
+                call -> order(new ComparatorKey.Then(
+                        ordering(call, 0), new ComparatorKey.By(ToLongFunction.class, call.argument(1), natural))));
         table.add(comparator, "reversed()", call -> order(new ComparatorKey.Reversed(ordering(call, 0))));
         table.add(
                 comparator,
@@ -72,6 +77,9 @@ final class ComparatorMeanings {
     private static ComparatorKey ordering(Call call, int index) {
         if (call.argument(index) instanceof Val.Order order) {
             return order.ordering();
+        }
+        if (call.argument(index) instanceof Val.Lambda lambda) {
+            return new ComparatorKey.Written(lambda);
         }
         throw new Unreadable(
                 "a comparator that is " + Describe.kind(call.argument(index))

@@ -31,6 +31,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 /** Mailboxes and outboxes. */
@@ -89,7 +90,8 @@ final class MailboxMeanings {
                 call -> extreme(call, MailboxOperator.Kind.SMALLEST_MOST_OFTEN, "mostOften"));
         table.add(mailbox, "smallest(int)", MailboxMeanings::smallest);
         table.add(mailbox, "smallest(int, Term)", MailboxMeanings::smallest);
-        table.add(mailbox, "maxBy(IntTerm)", MailboxMeanings::largest);
+        table.add(mailbox, "maxBy(IntTerm)", call -> largest(call, IntTerm.class));
+        table.add(mailbox, "maxByLong(ToLongFunction)", call -> largest(call, ToLongFunction.class));
         table.add(mailbox, "maxBy(IntTerm, Term)", MailboxMeanings::largestOfLargest);
 
         table.add(Outbox.class, "broadcast(Object)", call -> send(call, Literal.TRUE, call.argument(1)));
@@ -203,10 +205,10 @@ final class MailboxMeanings {
         return message(call, witness);
     }
 
-    private static Val largest(Call call) {
+    private static Val largest(Call call, Class<?> functional) {
         requireSome(call, "…");
         Var q = sender(call);
-        Val key = key(call, 1, IntTerm.class, q);
+        Val key = key(call, 1, functional, q);
         if (key instanceof Val.Poison) {
             return key;
         }
@@ -254,6 +256,11 @@ final class MailboxMeanings {
         Val key = plain ? message(call, q) : key(call, 1, dev.earshot.specs.Term.class, q);
         if (key instanceof Val.Poison) {
             return key;
+        }
+        if (plain
+                && call.datum(key) instanceof Datum.Product record
+                && Comparable.class.isAssignableFrom(record.type())) {
+            return ScalarMeanings.modelled(call.name(), List.of(Mailbox.class)).of(call);
         }
         Datum.Atom atom = ordered(call, key);
         return Val.of(extreme(call, kind, name, atom, q), atom.type());

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.meanings;
 
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -48,6 +49,8 @@ public final class Meanings {
 
     /** The meaning of exactly this method. */
     public static Optional<Meaning> of(Method method) {
-        return Optional.ofNullable(ALL.get(method));
+        Meaning known = ALL.get(method);
+        return Optional.ofNullable(
+                known == null && ClassFiles.isOfJdk(method.getDeclaringClass()) ? ScalarMeanings.of(method) : known);
     }
 }

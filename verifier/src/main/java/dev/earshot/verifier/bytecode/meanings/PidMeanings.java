@@ -9,6 +9,8 @@ import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
@@ -25,10 +27,9 @@ final class PidMeanings {
     private PidMeanings() {}
 
     static void tell(Meaning.Table table) {
-        for (String method : new String[] {"index", "toString"}) {
-            table.add(Pid.class, method + "()", PidMeanings::refuse);
-        }
-        table.add(Pid.class, "of(int)", PidMeanings::refuse);
+        table.add(Pid.class, "toString()", PidMeanings::refuse);
+        table.add(Pid.class, "index()", call -> Val.integer(Terms.apply(Function.POSITION, call.term(0, Sort.PID))));
+        table.add(Pid.class, "of(int)", PidMeanings::numbered);
         Class<?> set = PidSet.class;
         table.add(set, "empty()", call -> all(Literal.FALSE));
         table.add(set, "of(Pid[])", call -> {
@@ -79,6 +80,18 @@ final class PidMeanings {
                 set,
                 "meets(PidSet)",
                 call -> Val.bool(Terms.exists(members(call, 0).element(), pointwise(call, (a, b) -> Terms.and(a, b)))));
+    }
+
+    private static Val numbered(Call call) {
+        Term index = call.term(0, Sort.INT);
+        if (index instanceof Apply position && position.is(Function.POSITION)) {
+            return Val.of(position.argument(0), Pid.class);
+        }
+        if (index != Terms.integer(0)) {
+            call.require(Terms.le(Terms.integer(0), index), "the index of Pid.of is not negative");
+            call.requireModelled(Terms.lt(index, Terms.n()), "the index of Pid.of is below n");
+        }
+        return Val.of(Terms.apply(Function.IN_TURN, index), Pid.class);
     }
 
     private static Val refuse(Call call) {

@@ -5,6 +5,9 @@ public sealed interface ComparatorKey {
     /** By natural order. */
     record Natural() implements ComparatorKey {}
 
+    /** As a lambda of the author says. */
+    record Written(Val comparator) implements ComparatorKey {}
+
     /** By what the object of the functional interface reads from the values, in the order of what it reads. */
     record By(Class<?> functional, Val key, ComparatorKey order) implements ComparatorKey {}
 

@@ -46,6 +46,9 @@ public final class Substitutions {
                             .toList(),
                     cases.signOnly());
         }
+        if (value instanceof Val.Fraction fraction) {
+            return new Val.Fraction(change.apply(fraction.numerator()), fraction.denominator(), fraction.roundings());
+        }
         if (value instanceof Val.Gathered gathered) {
             return gathered.with(change.apply(gathered.term()));
         }

@@ -95,6 +95,17 @@ public sealed interface Val {
         }
     }
 
+    /**
+     * A double that stands for a fraction. After roundings it is still that if it is whole, and otherwise between the same
+     * integers.
+     */
+    record Fraction(Term numerator, long denominator, int roundings) implements Val {
+        @Override
+        public int size() {
+            return 2;
+        }
+    }
+
     /** A process: of code, the one that executes it; of claims, any. */
     record Process(Term pid, View view) implements Val {}
 

@@ -98,8 +98,11 @@ public final class StateParts {
         } else if (term.sort() instanceof Sort.Enumeration sort) {
             for (String constant : sort.constants()) {
                 Term is = Terms.eq(term, Terms.constant(sort, constant));
-                flags.add(
-                        Formula.and(guard, Formula.comparison(is, java, "==", name(declared, type) + "." + constant)));
+                flags.add(Formula.and(
+                        guard,
+                        constant.startsWith("\"")
+                                ? Formula.flag(is, constant + ".equals(" + java + ")")
+                                : Formula.comparison(is, java, "==", name(declared, type) + "." + constant)));
             }
         }
     }

@@ -1,6 +1,7 @@
-package dev.earshot.verifier.bytecode;
+package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -30,8 +32,12 @@ import org.objectweb.asm.tree.TableSwitchInsnNode;
 /**
  * The integer and string constants in the class files of an algorithm and of all classes that it refers to,
  * transitively, whether or not that code was read. The JDK and the authors' API are excluded.
+ *
+ * @hidden
  */
-final class Mentions {
+@Internal
+@NullMarked
+public final class Mentions {
     private static final int CLASSES = 400;
     private static final Set<String> KNOWN =
             Set.of("dev/earshot/specs", "dev/earshot/specs/heardof", "dev/earshot/specs/lockstep");
@@ -48,7 +54,7 @@ final class Mentions {
     private Mentions() {}
 
     /** Integers as {@code Long}, texts as {@code String}. */
-    static Set<Object> of(Protocol<?> protocol) {
+    public static Set<Object> of(Protocol<?> protocol) {
         ClassLoader loader = protocol.type().getClassLoader();
         Map<String, Mentions> files = READ.computeIfAbsent(loader, any -> new ConcurrentHashMap<>());
         Mentions roots = new Mentions();

@@ -1,0 +1,149 @@
+package dev.earshot.verifier.bytecode.models;
+
+import dev.earshot.specs.Mailbox;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Methods of options, numbers and mailboxes, under their own names, with a receiver as the first parameter. */
+public final class ScalarModel {
+    private ScalarModel() {}
+
+    static int compare(boolean a, boolean b) {
+        return a == b ? 0 : a ? 1 : -1;
+    }
+
+    static int floorDiv(int a, int b) {
+        return a % b != 0 && (a < 0) != (b < 0) ? a / b - 1 : a / b;
+    }
+
+    static long floorDiv(long a, long b) {
+        return a % b != 0 && (a < 0) != (b < 0) ? a / b - 1 : a / b;
+    }
+
+    static int floorMod(int a, int b) {
+        return a % b != 0 && (a < 0) != (b < 0) ? a % b + b : a % b;
+    }
+
+    static long floorMod(long a, long b) {
+        return a % b != 0 && (a < 0) != (b < 0) ? a % b + b : a % b;
+    }
+
+    static int floorMod(long a, int b) {
+        return (int) floorMod(a, (long) b);
+    }
+
+    static void ifPresent(OptionalInt option, IntConsumer action) {
+        if (option.isPresent()) {
+            action.accept(option.getAsInt());
+        }
+    }
+
+    static void ifPresent(OptionalLong option, LongConsumer action) {
+        if (option.isPresent()) {
+            action.accept(option.getAsLong());
+        }
+    }
+
+    static <T> void ifPresent(Optional<T> option, Consumer<T> action) {
+        if (option.isPresent()) {
+            action.accept(option.get());
+        }
+    }
+
+    static void ifPresentOrElse(OptionalInt option, IntConsumer action, Runnable other) {
+        if (option.isPresent()) {
+            action.accept(option.getAsInt());
+        } else {
+            other.run();
+        }
+    }
+
+    static void ifPresentOrElse(OptionalLong option, LongConsumer action, Runnable other) {
+        if (option.isPresent()) {
+            action.accept(option.getAsLong());
+        } else {
+            other.run();
+        }
+    }
+
+    static <T> void ifPresentOrElse(Optional<T> option, Consumer<T> action, Runnable other) {
+        if (option.isPresent()) {
+            action.accept(option.get());
+        } else {
+            other.run();
+        }
+    }
+
+    static int intValue(Long a) {
+        return (int) a.longValue();
+    }
+
+    static <M extends Comparable<M>> M max(Mailbox<M> in) {
+        M best = null;
+        for (M message : in) {
+            if (best == null || message.compareTo(best) > 0) {
+                best = message;
+            }
+        }
+        return Objects.requireNonNull(best);
+    }
+
+    static <M extends Comparable<M>> M min(Mailbox<M> in) {
+        M best = null;
+        for (M message : in) {
+            if (best == null || message.compareTo(best) < 0) {
+                best = message;
+            }
+        }
+        return Objects.requireNonNull(best);
+    }
+
+    static <T> Optional<T> or(Optional<T> option, Supplier<Optional<T>> other) {
+        Objects.requireNonNull(other);
+        return option.isPresent() ? option : Objects.requireNonNull(other.get());
+    }
+
+    static int orElse(OptionalInt option, int other) {
+        return option.isPresent() ? option.getAsInt() : other;
+    }
+
+    static long orElse(OptionalLong option, long other) {
+        return option.isPresent() ? option.getAsLong() : other;
+    }
+
+    static int orElseGet(OptionalInt option, IntSupplier other) {
+        return option.isPresent() ? option.getAsInt() : other.getAsInt();
+    }
+
+    static long orElseGet(OptionalLong option, LongSupplier other) {
+        return option.isPresent() ? option.getAsLong() : other.getAsLong();
+    }
+
+    static <T> T requireNonNullElse(@Nullable T value, T other) {
+        return value != null ? value : Objects.requireNonNull(other);
+    }
+
+    static int signum(int a) {
+        return a < 0 ? -1 : a > 0 ? 1 : 0;
+    }
+
+    static int signum(long a) {
+        return a < 0 ? -1 : a > 0 ? 1 : 0;
+    }
+
+    static int toIntExact(long a) {
+        if (a < Integer.MIN_VALUE || a > Integer.MAX_VALUE) {
+            throw new ArithmeticException();
+        }
+        return (int) a;
+    }
+}
