@@ -14,12 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Random loops and streams are read as they run, or refused. {@code -Dseeds.first} and {@code -Dseeds.count} choose others. */
+/** Random loops, streams and scalars are read as they run, or refused. {@code -Dseeds.first} and {@code -Dseeds.count} choose others. */
 class RandomFoldsTest {
     @TempDir
     Path folder;
@@ -27,31 +28,45 @@ class RandomFoldsTest {
     @Tag("medium")
     @Test
     void readings_agree_with_the_code() throws Exception {
-        assertValid(0, 25);
+        assertValid(FoldSource::subject, 0, 25);
     }
 
     @Tag("heavy")
     @Test
     void so_do_many_more() throws Exception {
-        assertValid(Long.getLong("seeds.first", 100), Integer.getInteger("seeds.count", 300));
+        assertValid(FoldSource::subject, Long.getLong("seeds.first", 100), Integer.getInteger("seeds.count", 300));
     }
 
     @Tag("heavy")
     @Test
     void proofs_agree_with_explorations_and_runs() throws Exception {
+        assertEnginesAgree(FoldSource::subject);
+    }
+
+    @Tag("medium")
+    @Test
+    void readings_of_scalars_agree_with_the_code() throws Exception {
+        assertValid(ScalarSource::subject, Long.getLong("seeds.first", 0), Integer.getInteger("seeds.count", 30));
+    }
+
+    @Tag("heavy")
+    @Test
+    void proofs_on_scalars_agree_with_explorations_and_runs() throws Exception {
+        assertEnginesAgree(ScalarSource::subject);
+    }
+
+    private void assertEnginesAgree(LongFunction<Subject> source) throws Exception {
         int count = Integer.getInteger("seeds.count", 20);
-        Campaign campaign =
-                new Campaign(new Engines(), folder).run(FoldSource::subject, Long.getLong("seeds.first", 0), count);
+        Campaign campaign = new Campaign(new Engines(), folder).run(source, Long.getLong("seeds.first", 0), count);
 
         assertThat(campaign.failures).isEmpty();
         assertThat(campaign.count(Verdict.Proved.class)).as("%s", campaign).isGreaterThan(count);
         assertThat(2 * campaign.count(Verdict.Refuted.class)).as("%s", campaign).isGreaterThan(count);
     }
 
-    private void assertValid(long first, int count) throws Exception {
-        List<Subject> subjects = LongStream.range(first, first + count)
-                .mapToObj(FoldSource::subject)
-                .toList();
+    private void assertValid(LongFunction<Subject> source, long first, int count) throws Exception {
+        List<Subject> subjects =
+                LongStream.range(first, first + count).mapToObj(source).toList();
         List<Path> sources = new ArrayList<>();
         for (Subject subject : subjects) {
             sources.add(Files.writeString(folder.resolve(subject.name() + ".java"), subject.source()));
