@@ -28,17 +28,16 @@ public final class Suggestions {
                 "java.util.concurrent.ThreadLocalRandom",
                 "randomness that a proof cannot see; use coin() or in.commonCoin()");
         BY_PREFIX.put("java.util.random", "randomness that a proof cannot see; use coin() or in.commonCoin()");
-        BY_PREFIX.put("java.util.stream", "streams; use count, exists, forAll, any, min or maxBy of the mailbox");
+        BY_PREFIX.put("java.util.stream", "not supported; write a loop, as in for (M m : in)");
         BY_PREFIX.put("java.util.concurrent", "concurrency; rounds run alone");
         BY_PREFIX.put("java.io", "input or output; a round depends on its mailbox and state only");
         BY_PREFIX.put("java.nio", "input or output; a round depends on its mailbox and state only");
         BY_PREFIX.put("java.time", "the clock; a round depends on its mailbox and state only");
-        BY_PREFIX.put(
-                "java.util",
-                "this class or object has no meaning in a proof; use a new ArrayList, HashSet or HashMap, and fill it in init or update");
-        BY_PREFIX.put(
-                "dev.earshot.specs.Pid",
-                "naming or numbering processes; processes are alike: use id(), rotating(k), or compare with ==");
+        BY_PREFIX.put("java.util.Comparator", "not supported; use comparingInt, or a lambda that compares");
+        BY_PREFIX.put("java.util.OptionalDouble", "floating-point arithmetic; use OptionalInt or OptionalLong");
+        BY_PREFIX.put("java.util.Objects", "not supported; compare the values themselves, with equals or compareTo");
+        BY_PREFIX.put("java.util", "not supported; use a loop over a List, Set, Map or array, or use a new ArrayList, HashSet or HashMap, and fill it in init or update");
+        BY_PREFIX.put("dev.earshot.specs.Pid", "the name of a process; use index(), or compare with ==");
     }
 
     private Suggestions() {}
@@ -46,6 +45,9 @@ public final class Suggestions {
     public static Unreadable unknown(Class<?> owner, String method) {
         String called = owner.getSimpleName() + "." + method;
 
+        if (method.equals("random") || method.equals("shuffle")) {
+            return new Unreadable(called + ": " + BY_PREFIX.get("java.util.Random"), method);
+        }
         if (Number.class.isAssignableFrom(owner) && method.endsWith("Value")) {
             return new Unreadable(
                     called + ": a conversion that changes numbers that do not fit; use one type throughout", method);
@@ -68,7 +70,6 @@ public final class Suggestions {
                     called + ": randomness that a proof cannot see; use coin() or in.commonCoin()", method);
         }
         return new Unreadable(
-                called + " is not known to the reader; write what it does in your own static or private method",
-                method);
+                called + " is not supported; write what it does in your own static or private method", method);
     }
 }

@@ -16,6 +16,9 @@ public final class Describe {
         if (value instanceof Val.Gathered) {
             return "what a loop has gathered so far";
         }
+        if (value instanceof Val.Fraction) {
+            return "a double";
+        }
         if (value instanceof Val.Process) {
             return "a process";
         }

@@ -21,7 +21,7 @@ class FoldRefusalsTest {
 
     @BeforeAll
     static void compile(@TempDir Path directory) throws IOException {
-        bodies = Snippets.load("refused");
+        bodies = Snippets.load("refused", "advice");
         compiled = new Snippets(directory, Snippets.both(bodies));
     }
 
