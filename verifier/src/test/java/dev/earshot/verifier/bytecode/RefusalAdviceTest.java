@@ -7,6 +7,7 @@ import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.Round;
@@ -47,6 +48,7 @@ class RefusalAdviceTest {
                     Spec.Proof.class,
                     GoodPhases.class,
                     Round.class,
+                    Pid.class,
                     PidSet.class,
                     PidMap.class,
                     DecidingProcess.class,
@@ -173,8 +175,6 @@ class RefusalAdviceTest {
         assertThat(Reader.create().read(Protocol.of(Refused::new)).refusals())
                 .extracting(Refusal::message)
                 .containsExactly(
-                        "min" + why + "give it a function that reads one",
-                        "max" + why + "give it a function that reads one",
                         "smallest" + why + "give it a function that reads one",
                         "maxBy" + why + "let the second key be one",
                         "smallestMostOften" + why + "let the round send one");

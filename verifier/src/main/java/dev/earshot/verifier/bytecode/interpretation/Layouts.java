@@ -79,8 +79,8 @@ final class Layouts {
     private static boolean hasText(Place place) {
         return place.type().kind() == Kind.STRING
                 || place.recursion().isPresent()
-                || Stream.concat(place.parts().stream(), place.alternatives().stream())
-                        .anyMatch(Layouts::hasText);
+                || (place.type().kind() == Kind.SEALED ? place.alternatives() : place.parts())
+                        .stream().anyMatch(Layouts::hasText);
     }
 
     Layouts(Protocol<?> protocol, boolean isLate) {

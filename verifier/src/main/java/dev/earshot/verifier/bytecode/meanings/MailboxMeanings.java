@@ -257,10 +257,13 @@ final class MailboxMeanings {
         if (key instanceof Val.Poison) {
             return key;
         }
-        if (plain
+        if (kind != MailboxOperator.Kind.SMALLEST_MOST_OFTEN
                 && call.datum(key) instanceof Datum.Product record
                 && Comparable.class.isAssignableFrom(record.type())) {
-            return ScalarMeanings.modelled(call.name(), List.of(Mailbox.class)).of(call);
+            return ScalarMeanings.modelled(
+                            call.name(),
+                            plain ? List.of(Mailbox.class) : List.of(Mailbox.class, dev.earshot.specs.Term.class))
+                    .of(call);
         }
         Datum.Atom atom = ordered(call, key);
         return Val.of(extreme(call, kind, name, atom, q), atom.type());

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.models;
 
 import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Term;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -11,6 +12,8 @@ import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** Methods of options, numbers and mailboxes, under their own names, with a receiver as the first parameter. */
@@ -27,6 +30,10 @@ public final class ScalarModel {
 
     static long floorDiv(long a, long b) {
         return a % b != 0 && (a < 0) != (b < 0) ? a / b - 1 : a / b;
+    }
+
+    static long floorDiv(long a, int b) {
+        return floorDiv(a, (long) b);
     }
 
     static int floorMod(int a, int b) {
@@ -97,11 +104,33 @@ public final class ScalarModel {
         return Objects.requireNonNull(best);
     }
 
+    static <M, K extends Comparable<K>> K max(Mailbox<M> in, Term<M, K> key) {
+        K best = null;
+        for (M message : in) {
+            K next = key.of(message);
+            if (best == null || next.compareTo(best) > 0) {
+                best = next;
+            }
+        }
+        return Objects.requireNonNull(best);
+    }
+
     static <M extends Comparable<M>> M min(Mailbox<M> in) {
         M best = null;
         for (M message : in) {
             if (best == null || message.compareTo(best) < 0) {
                 best = message;
+            }
+        }
+        return Objects.requireNonNull(best);
+    }
+
+    static <M, K extends Comparable<K>> K min(Mailbox<M> in, Term<M, K> key) {
+        K best = null;
+        for (M message : in) {
+            K next = key.of(message);
+            if (best == null || next.compareTo(best) < 0) {
+                best = next;
             }
         }
         return Objects.requireNonNull(best);
@@ -132,12 +161,24 @@ public final class ScalarModel {
         return value != null ? value : Objects.requireNonNull(other);
     }
 
+    static <T> T requireNonNullElseGet(@Nullable T value, Supplier<T> other) {
+        return value != null ? value : Objects.requireNonNull(other.get());
+    }
+
     static int signum(int a) {
         return a < 0 ? -1 : a > 0 ? 1 : 0;
     }
 
     static int signum(long a) {
         return a < 0 ? -1 : a > 0 ? 1 : 0;
+    }
+
+    static IntStream stream(OptionalInt option) {
+        return IntStream.of(orElse(option, 0)).filter(value -> option.isPresent());
+    }
+
+    static LongStream stream(OptionalLong option) {
+        return LongStream.of(orElse(option, 0)).filter(value -> option.isPresent());
     }
 
     static int toIntExact(long a) {
