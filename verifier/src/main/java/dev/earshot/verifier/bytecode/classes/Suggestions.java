@@ -36,7 +36,9 @@ public final class Suggestions {
         BY_PREFIX.put("java.util.Comparator", "not supported; use comparingInt, or a lambda that compares");
         BY_PREFIX.put("java.util.OptionalDouble", "floating-point arithmetic; use OptionalInt or OptionalLong");
         BY_PREFIX.put("java.util.Objects", "not supported; compare the values themselves, with equals or compareTo");
-        BY_PREFIX.put("java.util", "not supported; use a loop over a List, Set, Map or array, or use a new ArrayList, HashSet or HashMap, and fill it in init or update");
+        BY_PREFIX.put(
+                "java.util",
+                "not supported; use a loop over a List, Set, Map or array, or use a new ArrayList, HashSet or HashMap, and fill it in init or update");
         BY_PREFIX.put("dev.earshot.specs.Pid", "the name of a process; use index(), or compare with ==");
     }
 

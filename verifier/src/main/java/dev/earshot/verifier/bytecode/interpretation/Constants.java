@@ -23,6 +23,7 @@ import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -152,6 +153,10 @@ public final class Constants {
         if (machine.model != null && machine.model.isSample(object)) {
             return machine.model.self();
         }
+        if (object instanceof Comparator<?> && object.getClass().isHidden() && ClassFiles.isOfJdk(object.getClass())) {
+            throw new Unreadable(
+                    "a comparator in a field; build it where it is used, or return it from a static method");
+        }
         Optional<Val.Lambda> lambda = Lambdas.of(object, this);
         return lambda.isPresent() ? lambda.get() : new Val.Live(object);
     }
@@ -185,8 +190,8 @@ public final class Constants {
             return new Datum.Atom(Terms.apply(Function.IN_TURN, Terms.integer(0)), Pid.class);
         }
         if (object instanceof Pid) {
-            throw new Unreadable("the process " + object
-                    + " by its number; processes are alike: use id(), rotating(k), or" + " compare with ==");
+            throw new Unreadable(
+                    "the process " + object + " in a constant, where n is not known; call Pid.of in the round");
         }
         if (object instanceof Optional<?> option) {
             Datum content = option.isPresent() ? datum(option.get()) : new Datum.Nothing();
