@@ -38,7 +38,7 @@ public final class Unreadable extends RoundProcess<Integer, Integer> {
 
         @Override
         public void update(Mailbox<Integer> in) {
-            if (in.size() > 0.5 * n()) {
+            if (in.size() > 0.7 * n()) {
                 sum = 0;
                 for (int value : in) {
                     sum += value;

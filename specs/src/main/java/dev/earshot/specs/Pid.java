@@ -7,8 +7,8 @@ import java.util.Map;
 /**
  * The identity of a process: one of p0, p1, … p(n-1).
  *
- * <p>Identities are interned, so {@code ==} compares them. They have no order: an algorithm that names a process
- * or compares identities treats processes differently and is outside what can be proved for every n.
+ * <p>Identities are interned, so {@code ==} compares them. They have no natural order; compare {@link #index()}.
+ * An algorithm that does so treats processes differently, and is explored without their symmetry.
  */
 public final class Pid {
     /** An index this far beyond all others is kept alone, so that a stray number does not fill the heap. */
