@@ -282,7 +282,27 @@ public final class Instructions {
         if (truths && opcode == Opcodes.IXOR) {
             return Val.bool(Terms.not(Terms.eq(a, b)));
         }
+        if (Numbers.asInt(operands.get(1)) instanceof Literal literal
+                && literal.value() > 0
+                && literal.value() < Integer.MAX_VALUE) {
+            Term x = integer(operands.get(0));
+            long k = literal.value();
+            if (opcode == Opcodes.IAND && Long.bitCount(k + 1) == 1) {
+                return Val.integer(lowBits(x, k + 1));
+            }
+            if (opcode == Opcodes.ISHR && k < Integer.SIZE - 1) {
+                return Val.integer(Terms.div(Terms.sub(x, lowBits(x, 1L << k)), Terms.integer(1L << k)));
+            }
+            if (opcode == Opcodes.IXOR && k == 1) {
+                return Val.integer(Terms.sub(Terms.add(x, literal), Terms.mul(2, lowBits(x, 2))));
+            }
+        }
         throw new Unreadable(BITS);
+    }
+
+    private static Term lowBits(Term number, long powerOfTwo) {
+        Term rest = Terms.mod(number, Terms.integer(powerOfTwo));
+        return Terms.ite(Terms.lt(rest, Terms.integer(0)), Terms.add(rest, Terms.integer(powerOfTwo)), rest);
     }
 
     private static void unreadable(Step step, int opcode) {
