@@ -275,8 +275,9 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         for (Field field : StaleClasses.linked("class " + type.getName(), type::getDeclaredFields)) {
             if (field.isAnnotationPresent(Parameter.class)) {
                 if (field.getType() != int.class || !Modifier.isFinal(field.getModifiers())) {
-                    throw new ProtocolException(
-                            "parameter " + field.getName() + " of " + type.getName() + " is not a final int field");
+                    throw new ProtocolException("parameter " + field.getName() + " of " + type.getName()
+                            + " is not a final int field; declare it final, set it in a constructor that takes it, and give its value as in -P "
+                            + field.getName() + "=1");
                 }
                 for (Field other : found) {
                     if (other.getName().equals(field.getName())) {

@@ -104,7 +104,8 @@ class ProtocolTest {
         assertRefused(
                 WithWrongParameter.class,
                 Map.of("f", 1),
-                "parameter f of " + WithWrongParameter.class.getName() + " is not a final int field");
+                "parameter f of " + WithWrongParameter.class.getName()
+                        + " is not a final int field; declare it final, set it in a constructor that takes it, and give its value as in -P f=1");
         assertRefused(
                 Throwing.class,
                 Map.of(),

@@ -65,7 +65,7 @@ final class Cursors {
             return unused.source;
         }
         throw new Unreadable(
-                "an iterator or stream that may have been used before; make a new one, as for (M m : in) does",
+                "an iterator or stream that may have been used before; make a new one, as for (M m : in) does, and test hasNext() first in a loop",
                 call.name());
     }
 

@@ -34,7 +34,7 @@ final class LoopReader {
     private static final int MOST_UNCERTAIN = 16;
 
     private static final String UNBOUNDED =
-            "a loop whose length is neither a small constant, nor at most n(), nor that of a collection; use for (M m : in) or for (int i = 0; i < n(); i++)";
+            "a loop whose length is neither a small constant, nor at most n(), nor that of a collection; use for (M m : in) or for (int i = 0; i < n(); i++), with the bound as its first test";
 
     private final Loop loop;
     private final Call context;

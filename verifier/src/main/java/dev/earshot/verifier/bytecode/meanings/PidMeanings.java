@@ -28,6 +28,9 @@ final class PidMeanings {
 
     static void tell(Meaning.Table table) {
         table.add(Pid.class, "toString()", PidMeanings::refuse);
+        table.add(Pid.class, "hashCode()", call -> {
+            throw Suggestions.unknown(Pid.class, call.name());
+        });
         table.add(Pid.class, "index()", call -> Val.integer(Terms.apply(Function.POSITION, call.term(0, Sort.PID))));
         table.add(Pid.class, "of(int)", PidMeanings::numbered);
         Class<?> set = PidSet.class;
