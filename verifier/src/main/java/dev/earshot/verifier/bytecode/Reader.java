@@ -95,20 +95,14 @@ public final class Reader {
             new ClassFiles().requireAsCompiled(protocol.type());
             ProcessHost<P> host = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
             Machine machine = new Machine(new Model(protocol, host.process(), isLate), refusals, Meanings::of);
+            machine.model.refusedFields().forEach(problem -> refuse(protocol, problem, refusals));
             machine.checkpoint = checkpoint;
             ProtocolReader<P> reader = new ProtocolReader<>(protocol, host, machine);
             read = Optional.of(reader.read());
             notes = Stream.concat(reader.notes().stream(), isLate ? Stream.empty() : silences(protocol, read.get()))
                     .toList();
         } catch (Unreadable problem) {
-            problem.field()
-                    .flatMap(FieldUses::first)
-                    .ifPresentOrElse(
-                            site -> refusals.add(site, problem),
-                            () -> refusals.add(
-                                    new CodePlace(protocol.type().getSimpleName(), 0),
-                                    problem.getMessage(),
-                                    protocol.name()));
+            refuse(protocol, problem, refusals);
         }
         if (!refusals.all().isEmpty()) {
             return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
@@ -119,6 +113,17 @@ public final class Reader {
                 List.of(),
                 notes,
                 Mentions.of(protocol));
+    }
+
+    private static void refuse(Protocol<?> protocol, Unreadable problem, Refusals refusals) {
+        problem.field()
+                .flatMap(FieldUses::first)
+                .ifPresentOrElse(
+                        site -> refusals.add(site, problem),
+                        () -> refusals.add(
+                                new CodePlace(protocol.type().getSimpleName(), 0),
+                                problem.getMessage(),
+                                protocol.name()));
     }
 
     /** A proof for altered messages is easily taken for one that covers forged messages too. */

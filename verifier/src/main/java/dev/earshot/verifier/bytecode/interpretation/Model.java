@@ -38,6 +38,7 @@ public final class Model {
     /** What must hold so that the constructor computes them without an overflow. */
     private List<Definedness> derivedInRange = List.of();
 
+    private final Map<Field, Unreadable> refused = new LinkedHashMap<>();
     private final Optional<Layout> input;
     final Layouts layouts;
     private final Ranges ranges;
@@ -57,12 +58,21 @@ public final class Model {
         this.altered = protocol.isAltered();
         this.layouts = new Layouts(protocol, isLate);
         for (Field field : protocol.fields().fields()) {
-            variables.put(field, new StateVariable(field.getName(), layouts.ofField(field)));
+            try {
+                variables.put(field, new StateVariable(field.getName(), layouts.ofField(field)));
+            } catch (Unreadable problem) {
+                refused.put(field, problem);
+            }
         }
         if (!protocol.parameters().isEmpty()) {
             tellParameters(sample.getClass());
         }
-        this.input = layouts.ofInput();
+        try {
+            this.input = layouts.ofInput();
+        } catch (Unreadable problem) {
+            // a field that keeps the input has a line to point at
+            throw refused.values().stream().findFirst().orElse(problem);
+        }
         this.ranges = new Ranges(roundsPerPhase, parameters());
         variables.values().forEach(variable -> ranges.tell(variable.layout()));
         input.ifPresent(ranges::tell);
@@ -80,6 +90,11 @@ public final class Model {
                 }
             }
         }
+    }
+
+    /** Why fields have no layout. They hold poison, so that the code can still be read for its other refusals. */
+    public List<Unreadable> refusedFields() {
+        return List.copyOf(refused.values());
     }
 
     /** The known ranges of integers. */
@@ -195,6 +210,9 @@ public final class Model {
     }
 
     Val read(Val.Process process, Field field, Map<Object, Val> heap) {
+        if (refused.containsKey(field)) {
+            return new Val.Poison(field.getType() == double.class ? 2 : 1);
+        }
         if (heap.containsKey(field)) {
             return heap.get(field);
         }
@@ -224,6 +242,9 @@ public final class Model {
     }
 
     void write(Val.Process process, Field field, Val value, Map<Object, Val> heap) {
+        if (refused.containsKey(field)) {
+            return;
+        }
         if (value instanceof Val.Clash clash) {
             throw new Unreadable(clash.message(), field.getName());
         }
