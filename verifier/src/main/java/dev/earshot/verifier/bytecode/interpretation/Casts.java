@@ -48,12 +48,17 @@ public final class Casts {
                     lambda.shape().interfaces().stream().anyMatch(type::isAssignableFrom) || type == Object.class);
         }
         Class<?> known = known(machine, value);
-        boolean open = known == null || given(value) != null;
+        boolean open = known == null || known.isInterface() || given(value) != null;
         if (open) {
             if (type.isAssignableFrom(known == null ? Comparable.class : known) || type == Object.class) {
                 return Literal.TRUE;
             }
-            throw new Unreadable("instanceof on " + Describe.kind(value) + ", whose class is open", "instanceof");
+            throw new Unreadable(
+                    "instanceof on " + Describe.kind(value) + ", whose class is open"
+                            + (known != null && ClassFiles.isOfJdk(known)
+                                    ? "; use the interface that it is declared with"
+                                    : ""),
+                    "instanceof");
         }
         return Literal.of(type.isAssignableFrom(known));
     }

@@ -127,7 +127,14 @@ final class Containers {
 
     private static Val unmodifiable(Call call) {
         Val content = Store.snapshot(call, call.nonNull(0));
-        return content instanceof Val.Opaque view ? Sources.view(view.type(), now -> Sources.runs(now, view)) : content;
+        // the wrapper is of another class than what it wraps
+        if (content instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed) {
+            Datum.Origin inner = keyed.origin();
+            return new Val.Data(keyed.from(new Datum.Origin(inner.family(), inner.mayCompare(), inner.sharers())));
+        }
+        return content instanceof Val.Opaque view
+                ? Sources.view(Datum.Origin.of(view.type()).family(), now -> Sources.runs(now, view))
+                : content;
     }
 
     private static Val frozen(Call call, Val fresh) {
