@@ -165,7 +165,10 @@ final class Store {
             assign(call, either.otherwise(), content, Terms.and(guard, Terms.not(either.condition())), depth);
         } else if (reference instanceof Val.Entry entry
                 && keyed(call, entry).origin().sharers().isEmpty()) {
-            Datum.Keyed changed = Keys.put(keyed(call, entry.owner()), entry.key(), owned(keyed(call, content)));
+            Datum.Keyed changed = Keys.put(
+                    keyed(call, entry.owner()),
+                    entry.key(),
+                    keyed(call, content).from(keyed(call, entry).origin()));
             assign(call, entry.owner(), new Val.Data(changed), guard, depth + 1);
         } else if (reference instanceof Val.Cell cell && held(call, cell).isReference()) {
             assign(call, held(call, cell), content, guard, depth);
