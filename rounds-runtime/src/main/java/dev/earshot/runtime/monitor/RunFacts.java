@@ -119,7 +119,7 @@ public record RunFacts(
                     + (broken.get().round() + 1) + ", so nothing that is proved of it applies";
         }
         if (assumptions.isEmpty()) {
-            return "no assumption is needed, so the proofs cover this run";
+            return "the claims assume nothing about the network";
         }
         return "the assumption " + String.join(" and ", assumptions)
                 + " held in every round, so what is proved of it applies";

@@ -62,7 +62,7 @@ class RunFactsTest {
         assertThat(facts.goodPhases()).hasSize(1);
         assertThat(facts.goodPhases().get(0).good()).contains(new GoodPhaseWatch.Span(1, 2));
         assertThat(String.join("\n", facts.lines()))
-                .contains("no assumption is needed, so the proofs cover this run")
+                .contains("the claims assume nothing about the network")
                 .contains("a good phase began in round 2, so after round 3 all have decided");
     }
 
