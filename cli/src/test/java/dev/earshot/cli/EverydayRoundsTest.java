@@ -106,6 +106,33 @@ class EverydayRoundsTest {
     }
 
     @Test
+    void rounds_may_be_kept_in_fields_unless_they_could_differ() throws IOException {
+        String kept = SOURCE.formatted(COMMON, ALIKE)
+                .replace(
+                        "protected List<Round<?>> rounds() { return List.of(new Flip(Slot.A), new Flip(Slot.B), end(true)); }",
+                        "final Flip first = new Flip(Slot.A); final List<Round<?>> all = List.of(first, end(true)); protected List<Round<?>> rounds() { return all; }");
+        String plain =
+                kept.replace("@Parameter(\"unused\") final int k;", "").replace("Toss(int k) { this.k = k; }", "");
+
+        assertThat(exits(plain, "")).containsExactly(0, 0);
+        assertThat(exits(plain.replace("a = in.commonCoin()", "a = coin()"), ""))
+                .containsExactly(1, 1);
+        assertThat(exits(kept, " -P k=1")).containsExactly(3, 3);
+        assertThat(exits(plain.replace("first, end", "end"), "")).containsExactly(3, 3);
+        assertThat(exits(plain.replace("end(true)", "end(System.nanoTime() > 0)"), ""))
+                .containsExactly(3, 2);
+    }
+
+    private List<Integer> exits(String source, String options) throws IOException {
+        classes = folder.relativize(Javac.compiled(folder, "Toss", source));
+        return ENGINES.stream()
+                .limit(2)
+                .map(command -> Ran.in(folder, (command + " Toss --classpath " + classes + options).split(" "))
+                        .exit())
+                .toList();
+    }
+
+    @Test
     void code_that_cannot_be_read_is_searched() throws IOException {
         compile("Integer.bitCount(in.size()) == 2", ALIKE);
         assertThat(ask("verify", 1)).contains("Toss.java:16: error", "REFUTED  Toss.it   n=3", "  view: ");

@@ -97,7 +97,7 @@ class EnoughTest {
     static final class Halving extends Toy {
         @Override
         boolean isEnough(Mailbox<Integer> in) {
-            return in.size() > 0.5 * n();
+            return in.size() > Math.sqrt(n());
         }
     }
 

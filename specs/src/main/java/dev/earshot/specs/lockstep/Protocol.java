@@ -10,7 +10,6 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.specs.ProtocolException;
-import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
@@ -80,7 +79,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         }
         this.type = (Class<P>) sample.getClass();
         this.fields = StateFields.of(type);
-        this.rounds = roundsOf(sample);
+        this.rounds = RoundFields.roundsOf(sample, !parameterFields(type).isEmpty());
         this.roundNames = RoundNames.of(rounds);
         this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);
@@ -239,33 +238,6 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             throw new ProtocolException(
                     nested.getName() + " is to be a static class with a constructor without parameters", e);
         }
-    }
-
-    private static <P extends RoundProcess<?, ?>> List<Class<?>> roundsOf(P sample) {
-        ProcessHost<P> host = ProcessHost.bind(sample, 1, Pid.of(0), Coordinators.rotating(1), Coins.none());
-        List<Class<?>> rounds = new ArrayList<>();
-        for (int i = 0; i < host.roundsPerPhase(); i++) {
-            Round<?> made = host.roundAt(i);
-            Class<?> round = made.getClass();
-            for (Class<?> c = round; c != Round.class; c = c.getSuperclass()) {
-                for (Field field : c.getDeclaredFields()) {
-                    if (!StateFields.isOfCompiler(field) && isState(field, made)) {
-                        throw new ProtocolException("field " + field.getName() + " of " + c.getName()
-                                + " would be state hidden in a round; make it a field of the process");
-                    }
-                }
-            }
-            rounds.add(round);
-        }
-        return List.copyOf(rounds);
-    }
-
-    private static boolean isState(Field field, Round<?> round) {
-        int modifiers = field.getModifiers();
-        return !Modifier.isFinal(modifiers)
-                || !Modifier.isStatic(modifiers)
-                        && (StateFields.obstacle(field.getGenericType()) != null
-                                || Content.changeable(Snapshot.read(field, round)) != null);
     }
 
     /** In the order in which the constructor takes them: those that are inherited first. */

@@ -73,7 +73,7 @@ public final class StateFields<P> {
         for (Class<?> c = type; c != RoundProcess.class; c = c.getSuperclass()) {
             List<Field> own = new ArrayList<>();
             for (Field field : c.getDeclaredFields()) {
-                if (isOfCompiler(field)) {
+                if (isOfCompiler(field) || RoundFields.holdsRounds(field)) {
                     continue;
                 }
                 refuseShareable(field);
@@ -128,7 +128,7 @@ public final class StateFields<P> {
         }
         if (field.getType() == Comparator.class) {
             throw new ProtocolException(
-                    named(field) + " is a comparator, which no state can hold; make it static and final");
+                    named(field) + " is a comparator, which no state can hold; return it from a static method");
         }
         String obstacle = obstacle(field.getGenericType());
         if (obstacle != null) {

@@ -6,6 +6,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.TypeArguments;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.HeldRounds;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -125,7 +126,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                         && !isVariable(field)) {
                     Object one = value(field, host.process());
                     Object two = value(field, other);
-                    if (!Constants.areSame(one, two)) {
+                    if (!Constants.areSame(one, two) && !new HeldRounds(host.process(), other).areAlike(one, two)) {
                         throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and "
                                 + two + " in the next; processes are alike, so constants are the same at all of them");
                     }

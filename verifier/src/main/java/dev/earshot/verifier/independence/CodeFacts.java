@@ -9,6 +9,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.verifier.bytecode.classes.HeldRounds;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.EnumSet;
@@ -221,7 +222,8 @@ public record CodeFacts(
                 if (Modifier.isFinal(modifiers) && !Modifier.isStatic(modifiers) && !field.isSynthetic()) {
                     try {
                         field.setAccessible(true);
-                        if (!Content.same(field.get(process), field.get(next))) {
+                        if (!new HeldRounds(process, next).areAlike(field.get(process), field.get(next))
+                                && !Content.same(field.get(process), field.get(next))) {
                             reach.doubt("final field " + field.getName() + " of " + c.getName()
                                     + " differs between processes");
                         }

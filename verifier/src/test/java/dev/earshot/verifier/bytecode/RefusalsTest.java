@@ -39,7 +39,7 @@ class RefusalsTest {
         assertThatThrownBy(reading::orElseThrow)
                 .isInstanceOf(UnreadableProtocolException.class)
                 .hasMessageContaining("floating-point")
-                .hasMessageContaining("a named process");
+                .hasMessageContaining("the name of a process");
     }
 
     @Test

@@ -1,0 +1,82 @@
+package dev.earshot.specs.lockstep;
+
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.ProcessHost;
+import dev.earshot.specs.ProcessHost.Coins;
+import dev.earshot.specs.ProcessHost.Coordinators;
+import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.types.ValueType;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.ParameterizedType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the fields of rounds, and the fields in which a process keeps its rounds. */
+@NullMarked
+final class RoundFields {
+    private RoundFields() {}
+
+    /** Whether it is a final field with a round or a list of rounds, and thus no part of the state. */
+    static boolean holdsRounds(Field field) {
+        Class<?> held = field.getType() == List.class && field.getGenericType() instanceof ParameterizedType list
+                ? ValueType.of(list.getActualTypeArguments()[0]).raw()
+                : field.getType();
+        return Round.class.isAssignableFrom(held)
+                && Modifier.isFinal(field.getModifiers())
+                && !Modifier.isStatic(field.getModifiers())
+                && !field.isSynthetic();
+    }
+
+    /** The classes of the rounds of a new process, none of which hides state. */
+    static <P extends RoundProcess<?, ?>> List<Class<?>> roundsOf(P sample, boolean hasParameters) {
+        ProcessHost<P> host = ProcessHost.bind(sample, 1, Pid.of(0), Coordinators.rotating(1), Coins.none());
+        List<Class<?>> rounds = new ArrayList<>();
+        for (int i = 0; i < host.roundsPerPhase(); i++) {
+            Round<?> made = host.roundAt(i);
+            Class<?> round = made.getClass();
+            for (Class<?> c = round; c != Round.class; c = c.getSuperclass()) {
+                for (Field field : c.getDeclaredFields()) {
+                    if (!StateFields.isOfCompiler(field) && isState(field, made)) {
+                        throw new ProtocolException("field " + field.getName() + " of " + c.getName()
+                                + " would be state hidden in a round; make it a field of the process");
+                    }
+                }
+            }
+            rounds.add(round);
+        }
+        for (Class<?> c = sample.getClass(); c != null && c != RoundProcess.class; c = c.getSuperclass()) {
+            for (Field field : c.getDeclaredFields()) {
+                // a constructor could choose the rounds by a parameter
+                if (holdsRounds(field) && (hasParameters || !isOfPhase(Snapshot.read(field, sample), host))) {
+                    throw new ProtocolException(
+                            "field " + field.getName() + " of " + c.getName()
+                                    + " holds rounds, which only an algorithm without parameters may do, for those of its phase, alone or in a List.of; make them in rounds()");
+                }
+            }
+        }
+        return List.copyOf(rounds);
+    }
+
+    private static boolean isState(Field field, Round<?> round) {
+        int modifiers = field.getModifiers();
+        return !Modifier.isFinal(modifiers)
+                || (!Modifier.isStatic(modifiers)
+                        && (StateFields.obstacle(field.getGenericType()) != null
+                                || Content.changeable(Snapshot.read(field, round)) != null));
+    }
+
+    private static boolean isOfPhase(@Nullable Object held, ProcessHost<?> host) {
+        return held instanceof List<?> list
+                ? list.getClass().getNestHost() == List.of().getClass().getNestHost()
+                        && list.stream().allMatch(each -> isOfPhase(each, host))
+                : IntStream.range(0, host.roundsPerPhase())
+                        .mapToObj(host::roundAt)
+                        .anyMatch(round -> round == held);
+    }
+}
