@@ -126,8 +126,8 @@ final class TuneAnswer {
         List<Double> good = result.asGood();
         lines.add("best:     " + range.text(winner) + ", " + goal.name() + " "
                 + ExperimentAnswer.LATENCY.interval(ofWinner(result), goal) + " ms, confirmed on fresh seeds");
-        lines.add("as good:  " + range.text(good.get(0)) + " to " + range.text(good.get(good.size() - 1)) + ", within "
-                + ExperimentAnswer.number(100 * within) + " %");
+        lines.add("as good:  " + range.text(good.get(0)) + " to " + range.text(good.get(good.size() - 1))
+                + ", estimated within " + ExperimentAnswer.number(100 * within) + " %");
         if (good.contains(range.low()) || good.contains(range.high())) {
             lines.add("note: that reaches an end of the range, so a better value may lie beyond it");
         }
