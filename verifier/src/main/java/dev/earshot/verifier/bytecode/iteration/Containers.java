@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.models.MapModel;
@@ -22,6 +23,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 
@@ -101,6 +103,7 @@ final class Containers {
                 };
             case "addAll" -> call -> Models.call(call, "addElements", call.argument(0), call.nonNull(1));
             case "swap" -> call -> Models.call(call, CollectionsModel.class, "swap", call.arguments());
+            case "disjoint" -> Containers::disjoint;
             case "noneOf" -> call -> empty(call, result);
             case "unmodifiableList", "unmodifiableSet", "unmodifiableMap" -> Containers::unmodifiable;
             case "nCopies" ->
@@ -125,6 +128,18 @@ final class Containers {
         };
     }
 
+    /** The JDK may search either collection. Only null, or an author's own equals, would show which. */
+    private static Val disjoint(Call call) {
+        for (Val side : List.of(call.nonNull(0), call.nonNull(1))) {
+            for (Run run : withoutNull(call, Sources.runs(call, side))) {
+                if (run.element() instanceof Val.Data data) {
+                    Equality.requireBuiltIn(call, data.datum(), "leave that equals out");
+                }
+            }
+        }
+        return Models.of(call, CollectionsModel.class);
+    }
+
     private static Val unmodifiable(Call call) {
         Val content = Store.snapshot(call, call.nonNull(0));
         // the wrapper is of another class than what it wraps
@@ -140,12 +155,14 @@ final class Containers {
     private static Val frozen(Call call, Val fresh) {
         Val content = Store.read(call, fresh);
         if (content instanceof Val.Sequence list) {
-            return new Val.Sequence(Sequences.flatMap(
-                    call,
-                    list.runs(),
-                    (inner, element) -> List.of(Run.of(Literal.TRUE, Maps.present(inner, element)))));
+            return new Val.Sequence(withoutNull(call, list.runs()));
         }
         return content instanceof Val.Poison ? content : Store.immutable(Store.keyed(call, fresh));
+    }
+
+    private static List<Run> withoutNull(Call call, List<Run> runs) {
+        return Sequences.flatMap(
+                call, runs, (inner, element) -> List.of(Run.of(Literal.TRUE, Maps.present(inner, element))));
     }
 
     /** A collection of the arguments. */
@@ -218,7 +235,14 @@ final class Containers {
                     case "isEmpty" -> Val.bool(Terms.not(Sequences.exists(call, Sources.runs(call, self))));
                     case "contains", "containsValue" ->
                         Models.call(call, call.name(), self, Maps.present(call, call.argument(1)));
-                    case "containsAll", "removeAll", "retainAll" -> Models.of(call, CollectionsModel.class);
+                    case "removeAll" -> {
+                        if (Set.class.isAssignableFrom(family(call, self))) {
+                            // a set may look up each of them, and a sorted one then throws on null
+                            withoutNull(call, Sources.runs(call, call.nonNull(1)));
+                        }
+                        yield Models.of(call, CollectionsModel.class);
+                    }
+                    case "containsAll", "retainAll" -> Models.of(call, CollectionsModel.class);
                     case "equals" -> Val.bool(equal(call, self, call.argument(1)));
                     default -> throw Models.unsupported(call);
                 };

@@ -8,7 +8,6 @@ import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.models.CollectionsModel;
-import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.verifier.bytecode.models.StreamModel;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
@@ -112,7 +111,7 @@ public final class Iterations implements Loop.Iteration {
             return null;
         }
         if (owner == Collectors.class) {
-            return call -> Models.of(call, CollectorsModel.class);
+            return Streams::collector;
         }
         if (owner == Stream.class
                 || owner == IntStream.class
@@ -121,10 +120,8 @@ public final class Iterations implements Loop.Iteration {
             return call -> Streams.create(call, method);
         }
         return switch (owner.getSimpleName().concat(".").concat(method.getName())) {
-            case "Collections.min",
-                    "Collections.max",
-                    "Collections.disjoint",
-                    "Entry.comparingByKey",
+            case "Collections.min", "Collections.max" -> Iterations::extreme;
+            case "Entry.comparingByKey",
                     "Entry.comparingByValue",
                     "Function.identity",
                     "Predicate.not",
@@ -137,6 +134,11 @@ public final class Iterations implements Loop.Iteration {
                         ? Containers.ofClass(method)
                         : null;
         };
+    }
+
+    private static Val extreme(Call call) {
+        Val order = call.arguments().size() == 1 ? Val.Data.NULL : call.argument(1);
+        return Maps.present(call, Models.call(call, call.name(), call.nonNull(0), order));
     }
 
     private static @Nullable Meaning ofObject(Call asked, Method method) {

@@ -315,7 +315,7 @@ final class Sequences {
         return List.of(new Run(domain.ordered(domain.order().sortedBy(keys)), run.element()));
     }
 
-    static List<Run> distinct(Call call, List<Run> runs) {
+    static List<Run> distinct(Call call, List<Run> runs, boolean comparesNeighbours) {
         if (runs.isEmpty() || merged(runs).isSingle()) {
             return runs;
         }
@@ -327,6 +327,13 @@ final class Sequences {
         List<Ranking.Key> keys = domain.order().keys().stream()
                 .takeWhile(key -> identity.contains(key.term()))
                 .toList();
+        if (comparesNeighbours
+                && !(Datum.target(element) instanceof Datum.Atom)
+                && !keys.stream().map(Ranking.Key::term).toList().containsAll(identity)) {
+            throw new Unreadable(
+                    "distinct() after sorted() may keep duplicates if compareTo ignores a component; call distinct() first",
+                    "distinct");
+        }
         return List.of(new Run(
                 new Domain(
                         domain.variables(),

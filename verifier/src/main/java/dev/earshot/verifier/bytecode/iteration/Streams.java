@@ -4,6 +4,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Lambdas;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
+import dev.earshot.verifier.bytecode.models.CollectorsModel;
 import dev.earshot.verifier.bytecode.models.StreamModel;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Run;
@@ -15,9 +16,12 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
@@ -47,6 +51,14 @@ final class Streams {
             return method.getReturnType() == boolean.class
                     ? result
                     : call.adapted(result, Type.getReturnType(method), OBJECT);
+        }
+    }
+
+    /** Elements that the JDK knows to be in natural order. Its {@code distinct} then compares only neighbours. */
+    private record Sorted(Sources.Lazy elements) implements Sources.Lazy {
+        @Override
+        public List<Run> runs(Call now) {
+            return elements.runs(now);
         }
     }
 
@@ -105,6 +117,31 @@ final class Streams {
         return Cursors.open(call, method.getReturnType(), source);
     }
 
+    /** A method of {@code Collectors}. */
+    static Val collector(Call call) {
+        List<Val> arguments = new ArrayList<>(call.arguments());
+        if (call.name().equals("groupingBy") && arguments.size() == 3) {
+            Val factory = call.nonNull(1);
+            arguments.set(1, new Val.Opaque(Supplier.class, (Meaning) inner -> newMap(inner, factory)));
+        }
+        return Models.of(call.with(arguments), CollectorsModel.class);
+    }
+
+    /** The model fills the map group by group, and the JDK element by element, so no other code may see it. */
+    private static Val newMap(Call call, Val factory) {
+        Map<Object, Val> before = new LinkedHashMap<>(call.heap());
+        Val map = call.applied(Supplier.class, factory, call.path());
+        if (map instanceof Val.Poison
+                || (!before.containsKey(map)
+                        && call.heap().entrySet().containsAll(before.entrySet())
+                        && call.heap().get(map) instanceof Val.Data
+                        && Store.keyed(call, map).extent().equals(Literal.FALSE))) {
+            return map;
+        }
+        throw new Unreadable(
+                "groupingBy into a map that is not new and empty; pass HashMap::new or TreeMap::new", "groupingBy");
+    }
+
     private static Val single(Term condition, Val element) {
         return new Val.Sequence(List.of(Run.of(condition, element)));
     }
@@ -121,7 +158,7 @@ final class Streams {
                 each((inner, result, element) -> List.of(Run.of(Literal.TRUE, Sources.element(inner, result))));
             case "flatMap", "flatMapToInt" ->
                 each((inner, result, element) -> Sources.runs(inner, Cursors.take(inner, result)));
-            case "distinct" -> stage(Sequences::distinct);
+            case "distinct" -> stage((now, runs) -> Sequences.distinct(now, runs, isSorted()));
             case "sorted" -> {
                 Val comparator = call.arguments().size() == 1 ? Val.Data.NULL : call.nonNull(1);
                 yield stage((now, runs) -> Sequences.sorted(now, runs, comparator));
@@ -151,6 +188,16 @@ final class Streams {
                 terminal(
                         "findFirst",
                         Sources.view(Iterable.class, now -> Sequences.unordered(Sources.runs(now, source))));
+            case "anyMatch", "allMatch", "noneMatch" -> {
+                // unlike a loop, a stream also notices a change at the element that ends it
+                Call before = call.in(new LinkedHashMap<>(call.heap()));
+                int refused = call.machine().refusals.mark();
+                Val result = terminal(call.name(), iterable());
+                if (call.machine().refusals.mark() == refused) {
+                    Sources.requireUnaffected(before, source, call.heap());
+                }
+                yield result;
+            }
             case "sum" ->
                 Models.call(
                         call,
@@ -181,7 +228,7 @@ final class Streams {
     }
 
     private Val stage(BiFunction<Call, List<Run>, List<Run>> change) {
-        return Cursors.open(call, method.getReturnType(), Sources.view(Iterable.class, now -> {
+        Sources.Lazy elements = now -> {
             List<Run> runs = Sources.runs(now, source);
             try {
                 return runs.stream().anyMatch(run -> run.element() instanceof Val.Poison)
@@ -191,7 +238,21 @@ final class Streams {
                 call.machine().refusals.add(call.site(), problem);
                 return List.of(Run.of(Literal.TRUE, Val.Poison.WORD));
             }
-        }));
+        };
+        return Cursors.open(
+                call,
+                method.getReturnType(),
+                Sources.view(Iterable.class, isSorted() ? new Sorted(elements) : elements));
+    }
+
+    /** Whether the result of this stage is {@link Sorted}. */
+    private boolean isSorted() {
+        return switch (call.name()) {
+            case "sorted" -> call.arguments().size() == 1;
+            case "filter", "distinct", "limit", "skip" ->
+                source instanceof Val.Opaque view && view.content() instanceof Sorted;
+            default -> false;
+        };
     }
 
     private Val terminal(String name, Val elements) {

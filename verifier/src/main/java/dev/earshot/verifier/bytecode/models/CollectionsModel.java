@@ -4,9 +4,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,20 +18,31 @@ import org.jspecify.annotations.Nullable;
 public final class CollectionsModel {
     private CollectionsModel() {}
 
-    static <T extends Comparable<T>> T min(Collection<T> all) {
-        return StreamModel.min(all).orElseThrow();
+    static <T> @Nullable T min(Collection<T> all, @Nullable Comparator<T> order) {
+        return best(all, (next, best) -> orNatural(order).compare(next, best) < 0);
     }
 
-    static <T extends Comparable<T>> T max(Collection<T> all) {
-        return StreamModel.max(all).orElseThrow();
+    static <T> @Nullable T max(Collection<T> all, @Nullable Comparator<T> order) {
+        return best(all, (next, best) -> orNatural(order).compare(next, best) > 0);
     }
 
-    static <T> T min(Collection<T> all, Comparator<T> order) {
-        return StreamModel.min(all, order).orElseThrow();
+    @SuppressWarnings("unchecked")
+    private static <T> Comparator<T> orNatural(@Nullable Comparator<T> order) {
+        return order == null ? (Comparator<T>) Comparator.naturalOrder() : order;
     }
 
-    static <T> T max(Collection<T> all, Comparator<T> order) {
-        return StreamModel.max(all, order).orElseThrow();
+    /** Unlike in a stream, the later element is the first argument, which matters if a comparator is not symmetric. */
+    private static <T> @Nullable T best(Collection<T> all, BiPredicate<T, T> beats) {
+        boolean found = false;
+        T best = null;
+        for (T element : all) {
+            best = !found || beats.test(element, best) ? element : best;
+            found = true;
+        }
+        if (!found) {
+            throw new NoSuchElementException();
+        }
+        return best;
     }
 
     static <T> int frequency(Collection<T> all, T wanted) {

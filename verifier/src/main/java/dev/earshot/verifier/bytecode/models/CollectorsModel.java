@@ -92,9 +92,6 @@ public final class CollectorsModel {
             Function<T, K> classifier, Supplier<Map<K, R>> factory, Function<Stream<T>, R> downstream) {
         return stream -> {
             Map<K, R> groups = factory.get();
-            if (!groups.isEmpty()) {
-                throw new ClassCastException();
-            }
             List<T> all = stream.toList();
             all.stream()
                     .map(classifier)
