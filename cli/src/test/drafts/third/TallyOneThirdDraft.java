@@ -1,0 +1,35 @@
+import dev.earshot.specs.*;
+import dev.earshot.specs.heardof.*;
+import java.util.*;
+import java.util.stream.*;
+
+/** OneThirdRule with a tally. */
+public class TallyOneThirdDraft extends DecidingProcess<Integer, Integer> {
+    int x;
+    protected void init(Integer v) { x = v; }
+    class Vote extends Round<Integer> {
+        public void send(Outbox<Integer> out) { out.broadcast(x); }
+        public void update(Mailbox<Integer> in) {
+            int quorum = 2 * n() / 3 + 1;
+            if (in.size() < quorum) return;
+            Map<Integer, Integer> tally = new TreeMap<>();
+            for (int v : in) tally.merge(v, 1, Integer::sum);
+            int most = 0;
+            for (var e : tally.entrySet()) {
+                if (e.getValue() > most) { most = e.getValue(); x = e.getKey(); }
+            }
+            if (most >= quorum) decide(x);
+        }
+    }
+
+    protected List<Round<?>> rounds() {
+        return List.of(new Vote());
+    }
+
+    static final class Claims implements Specification<TallyOneThirdDraft> {
+        public void specify(Spec<TallyOneThirdDraft> spec) {
+            Consensus.claim(spec, p -> p.x);
+            spec.invariant("locked", g -> g.forAll(p -> !p.decided() || 3 * g.count(q -> q.x == p.decision()) > 2 * g.n()));
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.earshot.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Untouched first drafts, which a model wrote with the README and the tutorial at hand. */
+@Tag("heavy")
+class DraftsTest {
+    private static final Map<String, String> PARAMETERS = Map.of(
+            "FlexiblePaxosDraft",
+            " -P q1=2 -P q2=2",
+            "ThresholdRuleDraft",
+            " -P t=2 -P e=2",
+            "FloodSetDraft",
+            " -P f=1");
+
+    /** The first is cut after five rounds, and the others have more than 300,000 states. */
+    private static final List<String> UNFINISHED = List.of("MidpointDraft", "SynodDraft", "ViewstampedDraft");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void drafts_run_are_read_and_are_explored() throws IOException {
+        List<String> unread = new ArrayList<>();
+
+        try (Stream<Path> files = Files.list(Repository.root().resolve("cli/src/test/drafts/measured"))) {
+            for (Path file : files.sorted().toList()) {
+                String name = file.getFileName().toString().replace(".java", "");
+                String draft = name + PARAMETERS.getOrDefault(name, "") + " --classpath "
+                        + folder.relativize(Javac.compiled(folder, name, Files.readString(file)));
+
+                assertThat(ask("simulate --n 3 --synchronous " + draft).out())
+                        .as(name)
+                        .contains("RESULT runs=1 ");
+                if (ask("show " + draft).exit() != 0) {
+                    unread.add(name);
+                }
+                if (!UNFINISHED.contains(name)) {
+                    assertThat(ask("explore --n 3 " + draft).out())
+                            .as(name)
+                            .contains("not_refuted=0 refuted=0", "undecided=0");
+                }
+            }
+        }
+
+        assertThat(unread).containsExactly("MidpointDraft", "RaftElectionDraft");
+    }
+
+    private Ran ask(String command) {
+        return Ran.in(folder, command.split(" "));
+    }
+}
