@@ -104,7 +104,7 @@ public final class Instructions {
                 return step.machine().constants.of(value);
             }
             if (value instanceof Double number) {
-                return Fractions.constant(number);
+                return ExactDoubles.constant(number);
             }
             if (value instanceof Type type && type.getSort() == Type.OBJECT) {
                 return new Val.Live(ClassFiles.load(
@@ -210,7 +210,7 @@ public final class Instructions {
         List<Val> operands = frame.pop(unary ? 1 : 2);
         step.push(size, operands, () -> {
             if (type == 3) {
-                return Fractions.execute(step.call("", "", operands), opcode);
+                return ExactDoubles.execute(step.call("", "", operands), opcode);
             }
             if (type > 1) {
                 throw floating();
@@ -350,7 +350,7 @@ public final class Instructions {
                 || opcode == Opcodes.D2L;
 
         step.push(wide ? 2 : 1, operands, () -> {
-            return Fractions.execute(step.call("", "", operands), opcode);
+            return ExactDoubles.execute(step.call("", "", operands), opcode);
         });
     }
 }

@@ -2,7 +2,7 @@ package dev.earshot.verifier.bytecode.meanings;
 
 import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.interpretation.Call;
-import dev.earshot.verifier.bytecode.interpretation.Fractions;
+import dev.earshot.verifier.bytecode.interpretation.ExactDoubles;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Ranges;
 import dev.earshot.verifier.bytecode.models.ScalarModel;
@@ -60,7 +60,7 @@ final class ScalarMeanings {
                     call.require(content(call).isSet(), "the option is present where " + call.name() + "() is called");
                     return Val.of(call.term(content(call).target(), Sort.INT), method.getReturnType());
                 };
-            case "Math.floor", "Math.ceil", "Math.round" -> Fractions::rounded;
+            case "Math.floor", "Math.ceil", "Math.round" -> ExactDoubles::rounded;
             case "Math.floorMod" ->
                 call -> call.term(1, Sort.INT).equals(Terms.n())
                         ? Val.of(Ranges.modulo(call.term(0, Sort.INT)), method.getReturnType())

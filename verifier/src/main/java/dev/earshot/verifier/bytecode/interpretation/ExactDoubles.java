@@ -21,7 +21,7 @@ import org.objectweb.asm.Opcodes;
  */
 @Internal
 @NullMarked
-public final class Fractions {
+public final class ExactDoubles {
     private static final IntegerRange NUMERATORS = IntegerRange.of(-(1L << 40), 1L << 40);
     private static final int LARGEST_DENOMINATOR = 1_000;
     private static final int MOST_ROUNDINGS = 4;
@@ -29,7 +29,7 @@ public final class Fractions {
     /** A product with an inexact constant is tried for each factor in this range. */
     private static final long LARGEST_FACTOR = 1L << 26;
 
-    private Fractions() {}
+    private ExactDoubles() {}
 
     static Fraction constant(double value) {
         for (int denominator = 1;
