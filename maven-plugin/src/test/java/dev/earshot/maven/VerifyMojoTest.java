@@ -105,9 +105,20 @@ class VerifyMojoTest {
 
     @Test
     void code_that_cannot_be_read_fails_the_build_with_its_line() throws Exception {
-        assertThatThrownBy(mojo("Unreadable")::execute)
+        String harmless = Files.readString(TUTORIAL.resolve("Unreadable.java"))
+                .replace("p.sum >= 0", "p.n() > 0")
+                .replace("Unreadable", "Plain");
+
+        assertThatThrownBy(compiled(harmless)::execute)
                 .isInstanceOf(MojoExecutionException.class)
-                .hasMessageStartingWith("Unreadable cannot be read: Unreadable.java:");
+                .hasMessageStartingWith("Plain cannot be read: Plain.java:");
+    }
+
+    @Test
+    void code_that_cannot_be_read_is_still_refuted_by_a_run() throws Exception {
+        assertThatThrownBy(mojo("Unreadable")::execute)
+                .isInstanceOf(MojoFailureException.class)
+                .hasMessageStartingWith("a claim is refuted by an executed run: Unreadable");
     }
 
     @Test
