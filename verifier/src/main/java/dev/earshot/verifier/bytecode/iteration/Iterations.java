@@ -15,6 +15,7 @@ import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class Iterations implements Loop.Iteration {
     /** Bounds the work on nested loops. */
     private static final int MOST_ITERATIONS = 5_000;
+
+    final List<Val.Cell> written = new ArrayList<>();
 
     private @Nullable Ownership ownership;
     private int depth;

@@ -188,24 +188,32 @@ final class Streams {
                 terminal(
                         "findFirst",
                         Sources.view(Iterable.class, now -> Sequences.unordered(Sources.runs(now, source))));
-            case "anyMatch", "allMatch", "noneMatch" -> {
-                // unlike a loop, a stream also notices a change at the element that ends it
-                Call before = call.in(new LinkedHashMap<>(call.heap()));
-                int refused = call.machine().refusals.mark();
-                Val result = terminal(call.name(), iterable());
-                if (call.machine().refusals.mark() == refused) {
-                    Sources.requireUnaffected(before, source, call.heap());
-                }
-                yield result;
-            }
             case "sum" ->
                 Models.call(
                         call,
                         StreamModel.class,
                         method.getReturnType() == long.class ? "sumOfLongs" : "sum",
                         List.of(iterable()));
-            default -> terminal(call.name(), iterable());
+            default -> consume();
         };
+    }
+
+    /**
+     * Unlike a loop, a stream also notices a change at the element that ends it. The streams that {@code flatMap} opens
+     * have no lasting token, and notice a change that is undone.
+     */
+    private Val consume() {
+        Call before = call.in(new LinkedHashMap<>(call.heap()));
+        int refused = call.machine().refusals.mark();
+        List<Val.Cell> written = Views.written(call);
+        int earlier = written.size();
+        Val result = terminal(call.name(), iterable());
+        if (call.machine().refusals.mark() == refused) {
+            Map<Object, Val> untouched = new LinkedHashMap<>(call.heap());
+            written.subList(earlier, written.size()).forEach(untouched::remove);
+            Sources.requireUnaffected(before, source, untouched);
+        }
+        return result;
     }
 
     private Val iterable() {

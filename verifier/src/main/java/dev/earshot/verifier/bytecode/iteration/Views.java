@@ -68,6 +68,7 @@ final class Views {
     /** Spoils the views of the collection and of those in it. The key, if any, is all that a {@code put} changes. */
     static void spoil(Call call, Val collection, @Nullable Datum key) {
         Map<Val.Cell, Integer> changed = Store.roots(call, collection);
+        written(call).addAll(changed.keySet());
         call.heap().replaceAll((place, value) -> {
             Watch watch = watch(value);
             boolean survives = watch == null
@@ -80,6 +81,11 @@ final class Views {
                                     Keys.find(watch.keys, key).has()));
             return survives ? value : SPOILED;
         });
+    }
+
+    /** The cells of the changes that were read so far, on any path, oldest first. */
+    static List<Val.Cell> written(Call call) {
+        return ((Iterations) call.machine().iteration).written;
     }
 
     private static @Nullable Watch watch(Val value) {
