@@ -260,12 +260,9 @@ final class Fold {
 
     private Val atExit(Object key, Val value, UnaryOperator<Term> atExit) {
         try {
-            if (lists.containsKey(key)
-                    || value instanceof Val.Opaque
-                    || value instanceof Val.Order
-                    || key instanceof Val.Opaque) {
+            if (lists.containsKey(key) || hidesTerms(Accumulator.plain(value)) || key instanceof Val.Opaque) {
                 throw new Unreadable(
-                        "a list, stream or comparator from a loop that was left early; let the loop run to its end");
+                        "a list, stream, comparator or lambda from a loop that was left early; let the loop run to its end");
             }
             return Substitutions.map(Accumulator.plain(value), atExit);
         } catch (Unreadable problem) {
@@ -274,6 +271,17 @@ final class Fold {
             }
             return new Val.Clash(problem.getMessage());
         }
+    }
+
+    /** Whether it may hold terms that a substitution does not reach. */
+    private static boolean hidesTerms(Val value) {
+        if (value instanceof Val.Lambda lambda) {
+            return lambda.captured().stream().anyMatch(Fold::hidesTerms);
+        }
+        if (value instanceof Val.Either either) {
+            return hidesTerms(either.then()) || hidesTerms(either.otherwise());
+        }
+        return value instanceof Val.Opaque || value instanceof Val.Order || value instanceof Val.Distinct;
     }
 
     /** An iteration is checked in states that only earlier iterations determine, so the first fault is not assumed away. */
