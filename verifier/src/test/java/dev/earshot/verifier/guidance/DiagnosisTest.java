@@ -334,8 +334,8 @@ class DiagnosisTest {
             spec.property("never four", g -> g.forAll(p -> p.counted != 4));
         });
 
-        assertThat(mendable.notes()).anyMatch(note -> note.endsWith("so no run breaks a claim"));
-        assertThat(broken.notes()).noneMatch(note -> note.endsWith("so no run breaks a claim"));
+        assertThat(mendable.notes()).anyMatch(note -> note.startsWith("the claims are true"));
+        assertThat(broken.notes()).noneMatch(note -> note.startsWith("the claims are true"));
         assertThat(claim(broken, "never four").verdict()).isInstanceOf(Verdict.Refuted.class);
     }
 
