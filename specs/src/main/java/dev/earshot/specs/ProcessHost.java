@@ -156,7 +156,10 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
         }
         Heartbeat.beat();
         it.updating = true;
-        in.receiver = it;
+        if (in.receiver != it) {
+            // a store would dirty a card of the collector in every round
+            in.receiver = it;
+        }
         try {
             Round<Object> round = rounds[index];
             if (boundary != null) {

@@ -41,6 +41,9 @@ final class Pacing implements Synchroniser.Progress {
     /** When the pacer wants to be woken. */
     long alarm = NEVER;
 
+    /** The alarm for which the timer is set, in place of the timeout. */
+    long timer = NEVER;
+
     Pacing(Rounds<?> rounds, Synchroniser synchroniser) {
         this.rounds = rounds;
         this.synchroniser = synchroniser;

@@ -66,9 +66,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private long deadline;
 
-    /** The alarm of the synchroniser for which the timer is set instead. */
-    private long alarm = Pacing.NEVER;
-
     private boolean armed;
     boolean expired;
     /** Whether others may wonder where this process is: its last round ran out of time. */
@@ -305,8 +302,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The timer set for the round ran out. */
     void expire(int round) {
-        if (alarm != Pacing.NEVER) {
-            now = Math.max(now, alarm);
+        if (pacing != null && pacing.timer != Pacing.NEVER) {
+            now = Math.max(now, pacing.timer);
             pacing.wake();
             settle();
             return;
@@ -402,13 +399,17 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         afterwards.open(current, others.target());
         if (!afterwards.isQuiet()) {
-            send(current + (context.isSwift ? SwiftPacer.LAG : 0) >= others.target()
-                    || waits()
-                    || context.synchroniser != null);
+            send(current >= others.target() || sendsWhenBehind());
         }
         if (pacing != null) {
             pacing.opened();
         }
+    }
+
+    private boolean sendsWhenBehind() {
+        return context.isSwift && current + SwiftPacer.LAG >= others.target()
+                || waits()
+                || context.synchroniser != null;
     }
 
     private void send(boolean toOthers) {
@@ -439,9 +440,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             if (cause == null && !hasty) {
                 break;
             }
-            if (left-- == 0
-                    || (cause == Cause.ENOUGH || cause == Cause.TIMEOUT && !expired && context.synchroniser != null)
-                            && quickLeft-- == 0) {
+            if (left-- == 0 || (cause == Cause.ENOUGH || isEarly(cause)) && quickLeft-- == 0) {
                 context.counters.throttled++;
                 break;
             }
@@ -457,16 +456,23 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (status == Status.RUNNING && !armed) {
             arm();
         }
-        setAlarm();
+        if (pacing != null) {
+            setAlarm();
+        }
+    }
+
+    /** Whether a synchroniser closes the round before its timeout. */
+    private boolean isEarly(Cause cause) {
+        return cause == Cause.TIMEOUT && !expired && context.synchroniser != null;
     }
 
     /** The one timer is set for the alarm of the synchroniser if that comes before the timeout. */
     private void setAlarm() {
         if (pacing != null && status == Status.RUNNING) {
             long wanted = pacing.alarm < deadline && !afterwards.isQuiet() ? pacing.alarm : Pacing.NEVER;
-            if (wanted != alarm) {
-                alarm = wanted;
-                effects.setTimer(current, Math.max(1, Math.min(alarm, deadline) - now));
+            if (wanted != pacing.timer) {
+                pacing.timer = wanted;
+                effects.setTimer(current, Math.max(1, Math.min(wanted, deadline) - now));
             }
         }
     }
@@ -494,6 +500,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return null;
         }
         boolean lags = current < others.target();
+        return lags || expired || pacing != null ? reasonWithoutEnough(lags) : null;
+    }
+
+    private Cause reasonWithoutEnough(boolean lags) {
         if (lags && pacing == null && context.isSwift) {
             pacing = new Pacing(this, SwiftPacer::new);
         }
@@ -564,7 +574,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void arm() {
         armed = true;
-        alarm = Pacing.NEVER;
+        if (pacing != null) {
+            pacing.timer = Pacing.NEVER;
+        }
         timeout = timing.nanos(current, kind);
         deadline = now + timeout;
         effects.setTimer(current, timeout);

@@ -21,9 +21,20 @@ public final class Timing {
 
     private static final long LONGEST = TimeoutPolicy.LONGEST.toNanos();
 
+    private static final ClassValue<Boolean> LEARNS = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return Stream.of(type.getMethods())
+                    .anyMatch(it -> it.getDeclaringClass() != Timeouts.class
+                            && (it.getName().equals("heard") || it.getName().equals("observed")));
+        }
+    };
+
     private final Timeouts timeouts;
     private final int kinds;
-    private final long[] opened = new long[REMEMBERED];
+    /** Null if the policy learns nothing from delays. */
+    private final long[] opened;
+
     private int expired;
     /** Whether the policy has been asked something and has not answered. */
     private boolean asking;
@@ -31,6 +42,7 @@ public final class Timing {
     Timing(Timeouts timeouts, int kinds) {
         this.timeouts = timeouts;
         this.kinds = kinds;
+        this.opened = LEARNS.get(timeouts.getClass()) ? new long[REMEMBERED] : null;
     }
 
     Timing copy() {
@@ -54,12 +66,16 @@ public final class Timing {
     }
 
     void opened(int round, long now) {
-        opened[round & REMEMBERED - 1] = now;
+        if (opened != null) {
+            opened[round & REMEMBERED - 1] = now;
+        }
     }
 
     /** The clock of before the crash is gone: earlier rounds count as opened now. */
     void resumed(long now) {
-        Arrays.fill(opened, now);
+        if (opened != null) {
+            Arrays.fill(opened, now);
+        }
     }
 
     /** How long the round is to stay open from now on. */
@@ -97,7 +113,7 @@ public final class Timing {
 
     /** The round had to stay open until now. */
     void observe(int round, int kind, long now) {
-        long waited = now - opened[round & REMEMBERED - 1];
+        long waited = opened == null ? 0 : now - opened[round & REMEMBERED - 1];
         if (waited > 0) {
             asking = true;
             timeouts.observed(kind, waited);
@@ -107,6 +123,9 @@ public final class Timing {
 
     /** The first message of the sender for the current round came. */
     void heard(int round, int kind, int from, long now) {
+        if (opened == null) {
+            return;
+        }
         asking = true;
         timeouts.heard(kind, from, Math.max(0, now - opened[round & REMEMBERED - 1]));
         asking = false;
@@ -144,15 +163,6 @@ public final class Timing {
             this.context = context;
             this.ended = new Ended[LEARNS.get(context.timeouts.getClass()) ? REMEMBERED : 0];
         }
-
-        private static final ClassValue<Boolean> LEARNS = new ClassValue<>() {
-            @Override
-            protected Boolean computeValue(Class<?> type) {
-                return Stream.of(type.getMethods())
-                        .anyMatch(it -> it.getDeclaringClass() != Timeouts.class
-                                && (it.getName().equals("heard") || it.getName().equals("observed")));
-            }
-        };
 
         /** The machine of an instance has ended, and will be reused. */
         public void ended(long number, RoundMachine<?> machine) {
