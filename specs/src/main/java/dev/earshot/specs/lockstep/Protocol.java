@@ -16,6 +16,7 @@ import dev.earshot.specs.Spec;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.Specification;
+import dev.earshot.specs.loading.RoundFields;
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.loading.Specifications;
 import dev.earshot.specs.loading.StaleClasses;
@@ -79,7 +80,7 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
         }
         this.type = (Class<P>) sample.getClass();
         this.fields = StateFields.of(type);
-        this.rounds = RoundFields.roundsOf(sample, !parameterFields(type).isEmpty());
+        this.rounds = RoundFields.roundsOf(sample, !parameterFields(type).isEmpty(), StateFields::isStateOfRound);
         this.roundNames = RoundNames.of(rounds);
         this.parameters = isFixed ? Map.of() : parametersOf(sample);
         this.inputs = Inputs.of(type);

@@ -2,7 +2,9 @@ package dev.earshot.specs.lockstep;
 
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.ProtocolException;
+import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.loading.RoundFields;
 import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
@@ -134,6 +136,17 @@ public final class StateFields<P> {
         if (obstacle != null) {
             throw shareable(field, obstacle);
         }
+    }
+
+    static boolean isStateOfRound(Field field, Round<?> round) {
+        if (isOfCompiler(field)) {
+            return false;
+        }
+        int modifiers = field.getModifiers();
+        return !Modifier.isFinal(modifiers)
+                || (!Modifier.isStatic(modifiers)
+                        && (obstacle(field.getGenericType()) != null
+                                || Content.changeable(Snapshot.read(field, round)) != null));
     }
 
     private static ProtocolException shareable(Field field, String obstacle) {

@@ -1,4 +1,4 @@
-package dev.earshot.specs.lockstep;
+package dev.earshot.specs.loading;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
@@ -7,23 +7,30 @@ import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the fields of rounds, and the fields in which a process keeps its rounds. */
+/**
+ * Checks the fields of rounds, and the fields in which a process keeps its rounds.
+ *
+ * @hidden
+ */
+@Internal
 @NullMarked
-final class RoundFields {
+public final class RoundFields {
     private RoundFields() {}
 
     /** Whether it is a final field with a round or a list of rounds, and thus no part of the state. */
-    static boolean holdsRounds(Field field) {
+    public static boolean holdsRounds(Field field) {
         Class<?> held = field.getType() == List.class && field.getGenericType() instanceof ParameterizedType list
                 ? ValueType.of(list.getActualTypeArguments()[0]).raw()
                 : field.getType();
@@ -34,7 +41,8 @@ final class RoundFields {
     }
 
     /** The classes of the rounds of a new process, none of which hides state. */
-    static <P extends RoundProcess<?, ?>> List<Class<?>> roundsOf(P sample, boolean hasParameters) {
+    public static <P extends RoundProcess<?, ?>> List<Class<?>> roundsOf(
+            P sample, boolean hasParameters, BiPredicate<Field, Round<?>> isState) {
         ProcessHost<P> host = ProcessHost.bind(sample, 1, Pid.of(0), Coordinators.rotating(1), Coins.none());
         List<Class<?>> rounds = new ArrayList<>();
         for (int i = 0; i < host.roundsPerPhase(); i++) {
@@ -42,7 +50,7 @@ final class RoundFields {
             Class<?> round = made.getClass();
             for (Class<?> c = round; c != Round.class; c = c.getSuperclass()) {
                 for (Field field : c.getDeclaredFields()) {
-                    if (!StateFields.isOfCompiler(field) && isState(field, made)) {
+                    if (isState.test(field, made)) {
                         throw new ProtocolException("field " + field.getName() + " of " + c.getName()
                                 + " would be state hidden in a round; make it a field of the process");
                     }
@@ -53,7 +61,7 @@ final class RoundFields {
         for (Class<?> c = sample.getClass(); c != null && c != RoundProcess.class; c = c.getSuperclass()) {
             for (Field field : c.getDeclaredFields()) {
                 // a constructor could choose the rounds by a parameter
-                if (holdsRounds(field) && (hasParameters || !isOfPhase(Snapshot.read(field, sample), host))) {
+                if (holdsRounds(field) && (hasParameters || !isOfPhase(read(field, sample), host))) {
                     throw new ProtocolException(
                             "field " + field.getName() + " of " + c.getName()
                                     + " holds rounds, which only an algorithm without parameters may do, for those of its phase, alone or in a List.of; make them in rounds()");
@@ -63,12 +71,13 @@ final class RoundFields {
         return List.copyOf(rounds);
     }
 
-    private static boolean isState(Field field, Round<?> round) {
-        int modifiers = field.getModifiers();
-        return !Modifier.isFinal(modifiers)
-                || (!Modifier.isStatic(modifiers)
-                        && (StateFields.obstacle(field.getGenericType()) != null
-                                || Content.changeable(Snapshot.read(field, round)) != null));
+    private static @Nullable Object read(Field field, Object process) {
+        try {
+            field.setAccessible(true);
+            return field.get(process);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private static boolean isOfPhase(@Nullable Object held, ProcessHost<?> host) {
