@@ -3,10 +3,11 @@ package dev.earshot.verifier.bytecode;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.loading.HeldRounds;
+import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.TypeArguments;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.HeldRounds;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -126,7 +127,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                         && !isVariable(field)) {
                     Object one = value(field, host.process());
                     Object two = value(field, other);
-                    if (!Constants.areSame(one, two) && !new HeldRounds(host.process(), other).areAlike(one, two)) {
+                    if (!Constants.areSame(one, two)
+                            && !new HeldRounds(host.process(), other, Content::same).areAlike(one, two)) {
                         throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and "
                                 + two + " in the next; processes are alike, so constants are the same at all of them");
                     }

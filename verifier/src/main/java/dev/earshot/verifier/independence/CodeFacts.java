@@ -6,10 +6,10 @@ import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.loading.HeldRounds;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.types.ValueType;
-import dev.earshot.verifier.bytecode.classes.HeldRounds;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.EnumSet;
@@ -222,7 +222,7 @@ public record CodeFacts(
                 if (Modifier.isFinal(modifiers) && !Modifier.isStatic(modifiers) && !field.isSynthetic()) {
                     try {
                         field.setAccessible(true);
-                        if (!new HeldRounds(process, next).areAlike(field.get(process), field.get(next))
+                        if (!new HeldRounds(process, next, Content::same).areAlike(field.get(process), field.get(next))
                                 && !Content.same(field.get(process), field.get(next))) {
                             reach.doubt("final field " + field.getName() + " of " + c.getName()
                                     + " differs between processes");

@@ -1,10 +1,10 @@
-package dev.earshot.verifier.bytecode.classes;
+package dev.earshot.specs.loading;
 
 import dev.earshot.specs.Round;
 import dev.earshot.specs.api.Internal;
-import dev.earshot.specs.lockstep.Content;
 import java.lang.reflect.Field;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 public final class HeldRounds {
     private final Object first;
     private final Object second;
+    private final BiPredicate<@Nullable Object, @Nullable Object> same;
 
-    public HeldRounds(Object first, Object second) {
+    /** Takes the two processes, and how to tell whether two values are the same. */
+    public HeldRounds(Object first, Object second, BiPredicate<@Nullable Object, @Nullable Object> same) {
+        this.same = same;
         this.first = first;
         this.second = second;
     }
 
-    /** Whether both are rounds, or lists of them, that differ only in that each refers to its own process. */
+    /** Whether both are rounds, or lists of them, that same only in that each refers to its own process. */
     public boolean areAlike(@Nullable Object one, @Nullable Object two) {
         if (one instanceof List<?> left && two instanceof List<?> right) {
             return !left.isEmpty()
@@ -41,7 +44,7 @@ public final class HeldRounds {
                     field.setAccessible(true);
                     if (field.get(one) == first
                             ? field.get(two) != second
-                            : !Content.same(field.get(one), field.get(two))) {
+                            : !same.test(field.get(one), field.get(two))) {
                         return false;
                     }
                 }
