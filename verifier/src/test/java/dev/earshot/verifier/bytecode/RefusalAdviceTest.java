@@ -28,6 +28,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,7 @@ class RefusalAdviceTest {
                     List.class,
                     Map.Entry.class,
                     IntStream.class,
+                    Collectors.class,
                     Optional.class,
                     Objects.class)
             .flatMap(type -> Stream.of(type.getDeclaredMethods()))
