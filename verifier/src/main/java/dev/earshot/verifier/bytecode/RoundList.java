@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -48,6 +49,8 @@ final class RoundList {
     private final Machine machine;
     private final Class<?> process;
     private final Set<Method> entered = new HashSet<>();
+    /** Where a round is put at an index that is computed, or null. */
+    private Site placed;
 
     private RoundList(Machine machine, Class<?> process) {
         this.machine = machine;
@@ -58,23 +61,31 @@ final class RoundList {
     static void requireFixed(Class<?> type, Machine machine) {
         ClassFiles files = machine.files;
         ClassFiles.Code code = files.code(files.selected(type, "rounds", "()Ljava/util/List;"));
-        new RoundList(machine, type).check(code, null);
+        RoundList list = new RoundList(machine, type);
+        if (list.check(code, null)
+                && list.placed != null
+                && machine.roundsReadFields
+                && !machine.model.parameters().isEmpty()) {
+            list.refuse(list.placed, "an index that may depend on a parameter");
+        }
     }
 
     /** Checks the method and the constructors that it calls; tells whether all was well. */
     private boolean check(ClassFiles.Code code, Site caller) {
         Lines lines = new Lines(code);
         AbstractInsnNode[] instructions = code.method().instructions.toArray();
+        int elements = 0;
         for (int i = 0; i < instructions.length; i++) {
+            if (instructions[i].getOpcode() == Opcodes.AASTORE && --elements < 0
+                    || instructions[i] instanceof MethodInsnNode add
+                            && add.name.equals("add")
+                            && add.desc.startsWith("(I")) {
+                placed = lines.site(i, caller);
+            }
+            elements += beginsElement(instructions[i]) ? 1 : 0;
             String obstacle = instructions[i].getOpcode() < 0 ? null : obstacle(instructions[i], code);
             if (obstacle != null) {
-                machine.refusals.add(
-                        lines.site(i, caller),
-                        new Unreadable(
-                                obstacle
-                                        + " in rounds(); a phase has the same rounds in every group, at every process and for"
-                                        + " all parameters: return List.of(new …(), new …()) and decide in send and update",
-                                "rounds"));
+                refuse(lines.site(i, caller), obstacle);
                 return false;
             }
             Optional<Method> factory =
@@ -92,6 +103,29 @@ final class RoundList {
             }
         }
         return true;
+    }
+
+    private void refuse(Site site, String obstacle) {
+        machine.refusals.add(
+                site,
+                new Unreadable(
+                        obstacle
+                                + " in rounds(); a phase has the same rounds in every group, at every process and for"
+                                + " all parameters: return List.of(new …(), new …()) and decide in send and update",
+                        "rounds"));
+    }
+
+    /** Whether an element of an array initialiser begins after this instruction. Its index is a constant. */
+    private static boolean beginsElement(AbstractInsnNode instruction) {
+        if (instruction.getOpcode() != Opcodes.ANEWARRAY && instruction.getOpcode() != Opcodes.AASTORE) {
+            return false;
+        }
+        List<Integer> next = Stream.iterate(instruction.getNext(), Objects::nonNull, AbstractInsnNode::getNext)
+                .map(AbstractInsnNode::getOpcode)
+                .filter(opcode -> opcode >= 0)
+                .limit(2)
+                .toList();
+        return next.get(0) == Opcodes.DUP && next.get(1) <= Opcodes.SIPUSH;
     }
 
     private String obstacle(AbstractInsnNode instruction, ClassFiles.Code code) {

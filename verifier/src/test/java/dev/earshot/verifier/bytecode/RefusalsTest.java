@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Parameter;
@@ -15,6 +16,7 @@ import dev.earshot.verifier.Golden;
 import dev.earshot.verifier.bytecode.classes.Refusal;
 import dev.earshot.verifier.bytecode.classes.UnreadableProtocolException;
 import dev.earshot.verifier.bytecode.odd.Bad;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -136,6 +138,64 @@ class RefusalsTest {
                                 .isEqualTo(
                                         "a choice in rounds(); a phase has the same rounds in every group, at every process and for all"
                                                 + " parameters: return List.of(new …(), new …()) and decide in send and update"));
+    }
+
+    abstract static class Placing extends DecidingProcess<Boolean, Boolean> {
+        @Parameter("the place of a round")
+        final int f;
+
+        Placing(int f) {
+            this.f = f;
+        }
+
+        @Override
+        protected void init(Boolean input) {}
+
+        final class Idle extends Round<Boolean> {
+            @Override
+            public void send(Outbox<Boolean> out) {}
+
+            @Override
+            public void update(Mailbox<Boolean> in) {}
+        }
+    }
+
+    static final class Inserting extends Placing {
+        Inserting(int f) {
+            super(f);
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            List<Round<?>> all = new ArrayList<>(List.of(new Idle()));
+            all.add(f / 5000, new Idle());
+            return all;
+        }
+    }
+
+    static final class Storing extends Placing {
+        Storing(int f) {
+            super(f);
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            Round<?>[] all = {new Idle(), new Idle()};
+            all[f / 5000] = new Idle();
+            return List.of(all);
+        }
+    }
+
+    @Test
+    void an_order_of_rounds_that_depends_on_a_parameter_is_refused() {
+        assertThat(List.of(
+                        Reader.create().read(Protocol.of(() -> new Inserting(1))),
+                        Reader.create().read(Protocol.of(() -> new Storing(1)))))
+                .allSatisfy(reading -> assertThat(reading.refusals())
+                        .singleElement()
+                        .extracting(Refusal::message)
+                        .asString()
+                        .startsWith("an index that may depend on a parameter in rounds()"));
     }
 
     @Test
