@@ -17,6 +17,7 @@ import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Tautology;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.math.BigInteger;
@@ -41,6 +42,8 @@ final class PhaseUse {
     /** The limit on early and recent phases and on the period, each of which multiplies the states. */
     static final int MOST_PHASES = 64;
 
+    private static final int TRIES = 64;
+
     /** Thrown where a phase is used in another way. */
     private static final class Obstacle extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -52,10 +55,12 @@ final class PhaseUse {
 
     private final TransitionSystem system;
     private final Magnitudes magnitudes;
+    private final Certainty certainty;
     private final int n;
     private final BiFunction<RoundRelation, String, CodePlace> assignments;
     private final List<StatedClaim> claims = new ArrayList<>();
     private final Map<Function, Long> scales = new HashMap<>();
+    private final List<List<Definedness>> conditions = new ArrayList<>();
     private final Set<Term> checked = new HashSet<>();
     private Supplier<Object> place = () -> "init";
     private Phases.Numbering coordinators;
@@ -82,6 +87,8 @@ final class PhaseUse {
         this.system = system;
         this.n = n;
         this.magnitudes = new Magnitudes(system, n, parameters);
+        this.certainty =
+                new Certainty(magnitudes, Limits.ROUNDS / system.rounds().size());
         this.coordinators = coordinators;
         this.assignments = assignments;
         system.claims().stream().filter(claim -> names.contains(claim.name())).forEach(claims::add);
@@ -109,9 +116,12 @@ final class PhaseUse {
                 check(at.formula());
                 check(at.defined());
             }));
+            Clocks clocks = clocks();
+            requireExact(system.initial().defined());
+            conditions.forEach(this::requireExact);
             return new Phases(
                     usesPhase || !scales.isEmpty() ? Phases.Kind.CLOCKS : Phases.Kind.NOTHING,
-                    clocks(),
+                    clocks,
                     coordinators,
                     "");
         } catch (Obstacle e) {
@@ -190,8 +200,26 @@ final class PhaseUse {
         }
     }
 
-    private void check(List<Definedness> conditions) {
-        for (Definedness each : conditions) {
+    /** After an overflow, or with a value that the logic lacks, the code goes on where the relation does not. */
+    private void requireExact(List<Definedness> ofMethod) {
+        List<Term> passed = new ArrayList<>();
+        for (Definedness each : ofMethod) {
+            place = each::where;
+            if (each.kind() == Definedness.Kind.DEFINED) {
+                passed.add(each.condition());
+            } else {
+                require(
+                        certainty.isAlways(true, each.condition())
+                                || passed.stream()
+                                        .anyMatch(it -> Tautology.isFound(Terms.implies(it, each.condition()), TRIES)),
+                        "is read only on the condition that " + each.what());
+            }
+        }
+    }
+
+    private void check(List<Definedness> more) {
+        conditions.add(more);
+        for (Definedness each : more) {
             place = each::where;
             try {
                 check(each.condition());

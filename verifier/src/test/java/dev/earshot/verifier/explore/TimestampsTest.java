@@ -176,6 +176,21 @@ class TimestampsTest {
         List<List<String>> parts = List.of(
                 List.of("long t", "t", "t = phase()", "phase() == 1000", "16 compares a phase with a number"),
                 List.of("int t", "t", "t = 5 * phase()", "true", "17 computes a number from phases that may overflow"),
+                List.of(
+                        "int t = Integer.MIN_VALUE",
+                        "t",
+                        "{}",
+                        "phase() - t == Integer.MIN_VALUE + 100",
+                        "16 is read only on"),
+                List.of("int t", "t", "{}", "phase() == n() * 2147483647 + 102", "16 is read only on"),
+                List.of("long t = (1L << 32) + 100", "t", "{}", "phase() >= (int) t", "16 is read only on"),
+                List.of("int t", "t", "{}", "Pid.of(phase()).index() == 100", "16 is read only on"),
+                List.of(
+                        "int t",
+                        "t",
+                        "{}",
+                        "new HashSet<Long>().add(in.isEmpty() ? null : in.any()) && phase() == 1",
+                        "16 is read only on"),
                 List.of("int t", "t", "t++", "phase() == 3", "17 may raise t without a bound"),
                 List.of("int t", "t", "t = phase()", "t % 2 == 0", "16 divides a timestamp"),
                 List.of("int t", "t", "t = flag ? phase() : t + 1", "in.isEmpty() || !flag", "17 stores"),
@@ -190,6 +205,7 @@ class TimestampsTest {
 
         for (int i = 0; i < parts.size(); i++) {
             Exploration found = Explorer.explore(protocols.get(i), ExplorationOptions.of(2));
+            assertThat(found).as("%s", parts.get(i)).isInstanceOf(Exploration.NotRefuted.class);
             assertThat(((Exploration.NotRefuted) found).limits().get(0))
                     .contains("P" + i + ".java:" + parts.get(i).get(4));
         }

@@ -17,7 +17,7 @@ class WitnessTest {
             .resideInAnyPackage("dev.earshot.verifier.explore..", "dev.earshot.verifier.independence")
             // what shows from the relation that phases are used as clocks only
             .and()
-            .haveNameNotMatching(".*\\.independence\\.(Clocks|Magnitudes|Phases|PhaseUse|Readings)(\\$.*)?")
+            .haveNameNotMatching(".*\\.independence\\.(Certainty|Clocks|Magnitudes|Phases|PhaseUse|Readings)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(

@@ -1,0 +1,93 @@
+package dev.earshot.verifier.independence;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.walk.TermMemo;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Shows by intervals that a condition holds throughout every run that the explorer covers. */
+@NullMarked
+final class Certainty {
+    /**
+     * A number without bounds counts as one of this size. If it is larger and wraps around, it is still any number, so
+     * its {@link Magnitude} stays right.
+     */
+    private static final double MODERATE = 1 << 16;
+
+    private final Magnitudes magnitudes;
+    private final long phases;
+    private final TermMemo<Boolean> truths = new TermMemo<>();
+    private final TermMemo<Boolean> falsehoods = new TermMemo<>();
+
+    Certainty(Magnitudes magnitudes, long phases) {
+        this.magnitudes = magnitudes;
+        this.phases = phases;
+    }
+
+    /** Whether the formula always has this value. */
+    boolean isAlways(boolean value, Term formula) {
+        return (value ? truths : falsehoods).of(formula, it -> compute(value, it));
+    }
+
+    private boolean compute(boolean value, Term formula) {
+        if (formula instanceof Bind bind) {
+            return isAlways(value, bind.body());
+        }
+        if (!(formula instanceof Apply apply)) {
+            return formula.equals(value ? Literal.TRUE : Literal.FALSE);
+        }
+        if (apply.is(Operator.NOT)) {
+            return isAlways(!value, apply.argument(0));
+        }
+        if (apply.is(Operator.AND) || apply.is(Operator.OR)) {
+            return apply.is(Operator.AND) == value
+                    ? apply.arguments().stream().allMatch(it -> isAlways(value, it))
+                    : apply.arguments().stream().anyMatch(it -> isAlways(value, it));
+        }
+
+        if (apply.is(Operator.ITE)) {
+            return isAlways(value, apply.argument(1)) && isAlways(value, apply.argument(2));
+        }
+        if ((apply.is(Operator.LE) || apply.is(Operator.LT))
+                && apply.argument(0).sort() == Sort.INT) {
+            return isAtMost(
+                    apply.argument(value ? 0 : 1),
+                    apply.argument(value ? 1 : 0),
+                    apply.is(Operator.LT) == value ? 1 : 0);
+        }
+        return false;
+    }
+
+    private boolean isAtMost(Term left, Term right, int slack) {
+        return bounded(left).stream()
+                .allMatch(lower ->
+                        bounded(right).stream().allMatch(upper -> greatest(lower.plus(upper.negated())) + slack <= 0));
+    }
+
+    private List<Magnitude> bounded(Term number) {
+        if (number instanceof Apply sum && sum.is(Operator.ADD)) {
+            return sum.arguments().stream()
+                    .map(this::bounded)
+                    .reduce(Magnitudes::sums)
+                    .orElseThrow();
+        }
+        // a field that is never assigned has no form, and everything would hold of it
+        List<Magnitude> forms = magnitudes.of(number).isEmpty() ? List.of(Magnitude.ANY) : magnitudes.of(number);
+        return forms.stream()
+                .map(form -> form.equals(Magnitude.ANY) ? Magnitude.between(-MODERATE, MODERATE) : form)
+                .toList();
+    }
+
+    private double greatest(Magnitude form) {
+        double margin = 2.0 * PhaseUse.MOST_PHASES;
+        return form.greatest()
+                + (double) phases * Math.max(0, form.phase())
+                + (phases + margin) * form.added()
+                + margin * form.subtracted();
+    }
+}
