@@ -59,11 +59,6 @@ public final class Pid {
         return index;
     }
 
-    @Override
-    public boolean equals(Object other) {
-        return this == other;
-    }
-
     /** The index, so that a hash table of processes has the same order in every JVM. */
     @Override
     public int hashCode() {
