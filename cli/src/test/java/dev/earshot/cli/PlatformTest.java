@@ -40,7 +40,8 @@ class PlatformTest {
         Process process = onRiscV("verify", "TwoPhaseCommit", "--cases", "1");
         String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
 
-        assertThat(said)
+        // a slow machine prints progress first
+        assertThat(said.replaceAll("(?m)^TwoPhaseCommit: .*\n", ""))
                 .isEqualTo("error: the solver, Z3 4.14.1, cannot be loaded on " + System.getProperty("os.name")
                         + " riscv64: Unsupported CPU architecture: riscv64; proving takes Linux on amd64 or aarch64 with"
                         + " glibc 2.34 and libstdc++ with GLIBCXX_3.4.30 (3.4.29 on aarch64) or newer,"
