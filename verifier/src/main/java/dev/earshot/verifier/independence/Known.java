@@ -104,7 +104,7 @@ final class Known {
         if (owner.getSimpleName().equals("Global")) {
             return descriptor.startsWith("(Ldev/earshot/specs/Pid;)") ? Use.PROCESS : Use.NOTHING;
         }
-        boolean stating = owner == Spec.class
+        boolean stating = owner.getNestHost() == Spec.class
                 || owner == GoodPhases.class
                 || owner == Consensus.class
                 || owner.getPackageName().equals(PerRound.class.getPackageName())
