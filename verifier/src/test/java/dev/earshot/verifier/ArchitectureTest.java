@@ -41,6 +41,15 @@ class ArchitectureTest {
             .resideOutsideOfPackages("dev.earshot.verifier.formula", "java..", "org.jspecify..");
 
     @ArchTest
+    static final ArchRule the_kernel_knows_only_the_logic = classes()
+            .that()
+            .resideInAPackage("dev.earshot.verifier.kernel")
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "dev.earshot.verifier.kernel", "dev.earshot.verifier.formula", "java..", "org.jspecify..");
+
+    @ArchTest
     static final ArchRule graphs_know_nothing_of_algorithms = classes()
             .that()
             .resideInAPackage("dev.earshot.verifier.graph")
@@ -55,7 +64,11 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
-                    "dev.earshot.verifier.reduction..", "dev.earshot.verifier.formula..", "java..", "org.jspecify..");
+                    "dev.earshot.verifier.reduction..",
+                    "dev.earshot.verifier.kernel",
+                    "dev.earshot.verifier.formula..",
+                    "java..",
+                    "org.jspecify..");
 
     @ArchTest
     static final ArchRule the_solver_knows_only_logic_and_reduction = noClasses()
@@ -66,6 +79,8 @@ class ArchitectureTest {
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.smt..",
                     "dev.earshot.verifier.reduction",
+                    "dev.earshot.verifier.reduction.derivation",
+                    "dev.earshot.verifier.kernel",
                     "dev.earshot.verifier.formula..",
                     "com.microsoft.z3..",
                     "java..",

@@ -14,6 +14,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.derivation.Trail;
 import dev.earshot.verifier.reduction.quorums.Focus;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,26 +41,33 @@ public final class Clauses {
     private final List<Clause> clauses = new ArrayList<>();
     private final Tier tier;
     private final Sets sets;
+    private final Trail trail;
     private final Focus focus = new Focus(Sets.CARD);
     private boolean isGoal;
     private final UnaryOperator<Term> inPieces = Rewriting.rewriter(this::piece);
     private int skolems;
     private int proxies;
 
-    private Clauses(Tier tier, Sets sets) {
+    private Clauses(Tier tier, Sets sets, Trail trail) {
         this.tier = tier;
         this.sets = sets;
+        this.trail = trail;
     }
 
     /** The clauses of a leaf. */
     public static List<Clause> of(Leaf leaf, Tier tier) {
-        Clauses result = new Clauses(tier, new Sets(tier, leaf.senders()));
+        return of(leaf, tier, new Trail());
+    }
+
+    /** The same, with notes from which they can be derived. */
+    public static List<Clause> of(Leaf leaf, Tier tier, Trail trail) {
+        Clauses result = new Clauses(tier, new Sets(tier, leaf.senders(), trail), trail);
         for (Labelled hypothesis : leaf.hypotheses()) {
-            result.add(hypothesis.label(), NormalForm.of(hypothesis.formula()));
+            result.add(hypothesis.label(), trail.premise(NormalForm.of(hypothesis.formula())));
         }
         Labelled goal = leaf.sequent().goal();
         result.isGoal = true;
-        result.add("not " + goal.label(), NormalForm.of(Terms.not(goal.formula())));
+        result.add("not " + goal.label(), trail.premise(NormalForm.of(Terms.not(goal.formula()))));
         List<Clause> all = new ArrayList<>(result.clauses);
         if (tier.isByQuorums()) {
             all.addAll(result.sets.quorums(leaf.formulas()));
@@ -76,6 +84,10 @@ public final class Clauses {
     }
 
     private void add(String origin, Term formula) {
+        trail.within(() -> takeApart(origin, formula));
+    }
+
+    private void takeApart(String origin, Term formula) {
         if (formula instanceof Apply apply && apply.is(Operator.AND)) {
             apply.arguments().forEach(part -> add(origin, part));
         } else if (formula instanceof Bind bind && bind.is(Binder.FOR_ALL)) {
@@ -89,9 +101,8 @@ public final class Clauses {
         }
     }
 
-    private static Term renewed(Bind bind) {
-        return Rewriting.instantiate(
-                bind, bind.variables().stream().map(Var::renewed).toList());
+    private Term renewed(Bind bind) {
+        return trail.instance(bind, bind.variables().stream().map(Var::renewed).toList());
     }
 
     private Term skolemised(Bind bind) {
@@ -105,7 +116,7 @@ public final class Clauses {
                     Role.SKOLEM);
             witnesses.add(Terms.apply(witness, List.copyOf(free)));
         }
-        return Rewriting.instantiate(bind, witnesses);
+        return trail.witnessed(bind, witnesses);
     }
 
     private void disjunction(String origin, List<Term> disjuncts) {
@@ -166,6 +177,7 @@ public final class Clauses {
         Function proxy =
                 Function.of("proxy" + ++proxies, free.stream().map(Var::sort).toList(), Sort.BOOL, Role.PROXY);
         Term named = Terms.apply(proxy, List.copyOf(free));
+        trail.named(named, formula);
         distribute(origin, List.of(Terms.not(named)), formula);
         return named;
     }
@@ -187,6 +199,7 @@ public final class Clauses {
         Function name =
                 Function.of("piece" + ++proxies, free.stream().map(Var::sort).toList(), Sort.BOOL, Role.NAME);
         Term named = Terms.apply(name, List.copyOf(free));
+        trail.defined(named, term);
         clauses.add(new Clause(
                 "definition of " + name.name(),
                 free,
@@ -207,6 +220,7 @@ public final class Clauses {
         boolean isPutOff = tier == Tier.SHALLOW && Rewriting.contains(plain, Clauses::isWitness);
         Term stated = plain instanceof Apply apply && apply.size() > LARGEST_TREE ? inPieces.apply(plain) : plain;
         clauses.add(new Clause(origin, variables, stated, patterns, isPutOff ? PUT_OFF : 1));
+        trail.clause(stated, matrix);
         for (Term fact : Sets.ofSums(matrix, plain.free())) {
             clauses.add(new Clause("sum of counts", variables, sets.withoutCounts(fact), patterns));
         }

@@ -4,6 +4,7 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,6 +42,15 @@ public record Leaf(List<String> path, Sequent sequent, Senders senders) implemen
     List<Term> formulas() {
         return Stream.concat(hypotheses().stream(), Stream.of(sequent.goal()))
                 .map(Labelled::formula)
+                .toList();
+    }
+
+    /** The hypotheses and the negated goal in normal form, which contradict each other only if the leaf is valid. */
+    public List<Term> premises() {
+        return Stream.concat(
+                        hypotheses().stream().map(Labelled::formula),
+                        Stream.of(Terms.not(sequent.goal().formula())))
+                .map(NormalForm::of)
                 .toList();
     }
 

@@ -11,6 +11,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.kernel.Kernel;
+import dev.earshot.verifier.reduction.derivation.Trail;
 import dev.earshot.verifier.reduction.quorums.Quorums;
 import dev.earshot.verifier.reduction.quorums.Rule;
 import dev.earshot.verifier.reduction.quorums.Sparse;
@@ -33,9 +35,9 @@ import java.util.Set;
  * that differ in those only share {@code set_k}, so equal parts give equal sets by congruence.
  */
 final class Sets {
-    static final Sort SET = new Sort.Opaque("PidSet");
+    static final Sort SET = Kernel.SET;
     static final Function CARD = Function.of("card", List.of(SET), Sort.INT, Role.SET);
-    static final Function IN = Function.of("in", List.of(Sort.PID, SET), Sort.BOOL, Role.SET);
+    static final Function IN = Kernel.IN;
 
     /** Up to which number of members they are told apart one by one. */
     private static final int FEW = 2;
@@ -57,13 +59,21 @@ final class Sets {
     private final Set<Bound> stated = new HashSet<>();
 
     private final Senders senders;
+    private final Trail trail;
 
     /** Positive while the sets of a bound are made. */
     private int derived;
 
     Sets(Tier tier, Senders senders) {
+        this(tier, senders, new Trail());
+    }
+
+    Sets(Tier tier, Senders senders, Trail trail) {
         this.tier = tier;
         this.senders = senders;
+        this.trail = trail;
+        Var set = Var.fresh("s", SET);
+        trail.defined(Terms.apply(CARD, set), Terms.count(holes.element, Terms.apply(IN, holes.element, set)));
     }
 
     /** The term with the sizes of sets in the place of counts. */
@@ -81,6 +91,7 @@ final class Sets {
                 few(known);
             } else if (term instanceof Bind bind) {
                 known = counted(withoutCounts(bind.body(), done), bind.variable(), tier.isByQuorums() ? CASES : 0);
+                trail.counted(bind, known);
             } else {
                 known = term;
             }
@@ -198,6 +209,7 @@ final class Sets {
         Term lies = senders.lies(holes.element, formulas);
         Term liars = set(lies, holes.element);
         Quorums quorums = new Quorums(CARD, IN, liars);
+        quorums.define(trail);
         List<Rule> rules = new ArrayList<>(tier == Tier.SPARSE ? sparse(new Sparse(quorums)) : quorums.axioms());
         if (tier == Tier.SIDES) {
             rules.addAll(quorums.ofBothSides());
@@ -265,6 +277,7 @@ final class Sets {
     private void define(Function set, List<Var> parameters, Term skeleton) {
         Term made = Terms.apply(set, List.copyOf(parameters));
         this.made.put(skeleton, made);
+        trail.set(made, holes.element, skeleton);
         Term in = Terms.apply(IN, holes.element, made);
         Set<List<Term>> patterns = new LinkedHashSet<>();
         patterns.add(List.of(in));
@@ -355,8 +368,8 @@ final class Sets {
         List<Term> members = new ArrayList<>();
         List<Var> variables = new ArrayList<>(parameters);
         for (int i = 0; i <= most; i++) {
-            Function witness =
-                    Function.of("member " + i + " of " + set.name(), set.parameters(), Sort.PID, Role.SKOLEM);
+            Function witness = Function.of(
+                    "member " + i + " of " + (most + 1) + " in " + set.name(), set.parameters(), Sort.PID, Role.SKOLEM);
             witnesses.add(Terms.apply(witness, List.copyOf(parameters)));
             Var member = Var.fresh("e", Sort.PID);
             members.add(member);

@@ -3,6 +3,7 @@ package dev.earshot.verifier.reduction.quorums;
 import static dev.earshot.verifier.formula.Terms.add;
 import static dev.earshot.verifier.formula.Terms.and;
 import static dev.earshot.verifier.formula.Terms.apply;
+import static dev.earshot.verifier.formula.Terms.count;
 import static dev.earshot.verifier.formula.Terms.integer;
 import static dev.earshot.verifier.formula.Terms.le;
 import static dev.earshot.verifier.formula.Terms.n;
@@ -19,6 +20,7 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.derivation.Trail;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -58,6 +60,12 @@ public final class Quorums {
     /** The function that gives the number of the members of a set that are no liars. */
     static Function honestMembers(Sort sets) {
         return Function.of("honest members", List.of(sets), Sort.INT, Role.SET);
+    }
+
+    /** Notes what the number of honest members means. */
+    public void define(Trail trail) {
+        Var q = Var.fresh("q", Sort.PID);
+        trail.defined(honest(s), count(q, and(in(q, s), isHonest(q))));
     }
 
     /** The axioms of all sets. */
