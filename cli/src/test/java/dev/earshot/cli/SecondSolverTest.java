@@ -156,7 +156,9 @@ class SecondSolverTest {
         Ran ran = verifySmall(solver(FAKE.replace("ANSWER", "unknown")));
 
         assertThat(ran.out()).contains("second solver: " + folder + "/solver confirms 0 of ", "  not confirmed  ");
-        assertThat(ran.out()).doesNotContain("CONTRADICTED");
+        assertThat(ran.out())
+                .doesNotContain("CONTRADICTED")
+                .containsPattern("\nkernel: \\d+ clauses? derived, [1-9]\\d* not derived\n");
         assertThat(ran.exit()).isZero();
     }
 
@@ -251,6 +253,11 @@ class SecondSolverTest {
             JsonNode opinion = report.get("secondOpinion");
             assertThat(opinion.get("contradicted").asLong())
                     .as(report.toString())
+                    .isZero();
+            assertThat(opinion.get("derived").asLong())
+                    .isGreaterThanOrEqualTo(opinion.get("scripts").asLong());
+            assertThat(opinion.get("notDerived").asLong())
+                    .as(opinion.toString())
                     .isZero();
             confirmed += opinion.get("confirmed").asLong();
             proofs += opinion.get("confirmed").asLong()

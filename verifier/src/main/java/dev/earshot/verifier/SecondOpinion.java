@@ -1,8 +1,17 @@
 package dev.earshot.verifier;
 
+import dev.earshot.verifier.SecondSolver.Answer;
+import dev.earshot.verifier.smt.Evidence;
+import dev.earshot.verifier.smt.script.Derivation;
 import dev.earshot.verifier.smt.script.Script;
+import java.util.AbstractList;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * What a second solver says of the proofs.
@@ -13,16 +22,16 @@ import java.util.List;
 public record SecondOpinion(String solver, List<Opinion> opinions) {
     /** Copies the list. */
     public SecondOpinion {
-        opinions = List.copyOf(opinions);
+        opinions = opinions instanceof Counted ? opinions : List.copyOf(opinions);
     }
 
     /** Whether the second solver confirms the proof. */
     public enum Outcome {
-        /** It is asked about at least one part, and finds every part unsatisfiable. */
+        /** It is asked, finds every part unsatisfiable, and every clause of the parts is derived. */
         CONFIRMED,
-        /** It gives no answer for some part. */
+        /** It gives no answer for some part, or a derivation is left open. */
         NOT_CONFIRMED,
-        /** It says that a part is satisfiable: one of the solvers is wrong, or the proof was exported wrongly. */
+        /** A part is satisfiable, or the derivation of a clause is rejected: Earshot or a solver is wrong. */
         CONTRADICTED,
         /** It is not asked: the proof needs no solver, as simplification alone shows the goal. */
         TRIVIAL
@@ -78,41 +87,115 @@ public record SecondOpinion(String solver, List<Opinion> opinions) {
         return opinions.stream().mapToInt(Opinion::quantified).sum();
     }
 
-    /** What the solver says of a proof in these parts. */
-    static Opinion of(SecondSolver solver, String obligation, List<Script> parts) throws InterruptedException {
-        if (parts.isEmpty()) {
-            return new Opinion(obligation, Outcome.TRIVIAL, 0, 0, "", List.of());
+    /** How many of the clauses that the proofs used were derived by the kernel; a clause counts once in each part. */
+    public int derived() {
+        return opinions instanceof Counted counted ? counted.derived : 0;
+    }
+
+    /** How many of them were not derived. No proof with such a clause is confirmed. */
+    public int notDerived() {
+        return opinions instanceof Counted counted ? counted.notDerived : 0;
+    }
+
+    /** Immutable opinions with the counts of their clauses, since a further component would break record patterns. */
+    private static final class Counted extends AbstractList<Opinion> {
+        private final List<Opinion> opinions;
+        private final int derived;
+        private final int notDerived;
+
+        Counted(List<Opinion> opinions, int derived, int notDerived) {
+            this.opinions = List.copyOf(opinions);
+            this.derived = derived;
+            this.notDerived = notDerived;
         }
-        List<String> scripts = parts.stream().map(Script::text).toList();
-        int quantified = (int) parts.stream().filter(Script::quantified).count();
-        List<SecondSolver.Answer> answers;
+
+        @Override
+        public Opinion get(int index) {
+            return opinions.get(index);
+        }
+
+        @Override
+        public int size() {
+            return opinions.size();
+        }
+    }
+
+    /** The opinions of one solver as one. */
+    static SecondOpinion joined(String solver, List<SecondOpinion> all) {
+        return new SecondOpinion(
+                solver,
+                new Counted(
+                        all.stream().flatMap(it -> it.opinions().stream()).toList(),
+                        all.stream().mapToInt(SecondOpinion::derived).sum(),
+                        all.stream().mapToInt(SecondOpinion::notDerived).sum()));
+    }
+
+    /** What the solver says of one proof: of its parts, and of the ground steps that derive their clauses. */
+    static SecondOpinion of(SecondSolver solver, String obligation, Evidence evidence) throws InterruptedException {
+        List<String> scripts = evidence.scripts();
+        Map<String, Answer> answers = new HashMap<>();
+        List<Doubt> doubts = new ArrayList<>();
         try {
-            answers = solver.answers(scripts);
-        } catch (SecondSolverException e) {
-            return new Opinion(
-                    obligation, Outcome.NOT_CONFIRMED, scripts.size(), quantified, e.getMessage(), List.of());
-        }
-        if (answers.size() != scripts.size()) {
-            String why = answers.size() + " answers to " + scripts.size() + " scripts";
-            return new Opinion(obligation, Outcome.NOT_CONFIRMED, scripts.size(), quantified, why, List.of());
-        }
-        List<String> satisfiable = new ArrayList<>();
-        int unknown = 0;
-        for (int i = 0; i < scripts.size(); i++) {
-            if (answers.get(i) == SecondSolver.Answer.SATISFIABLE) {
-                satisfiable.add(scripts.get(i));
-            } else if (answers.get(i) != SecondSolver.Answer.UNSATISFIABLE) {
-                unknown++;
+            List<Answer> given = scripts.isEmpty() ? List.of() : solver.answers(scripts);
+            if (given.size() != scripts.size()) {
+                throw new SecondSolverException(given.size() + " answers to " + scripts.size() + " scripts");
             }
+            IntStream.range(0, given.size()).forEach(i -> answers.put(scripts.get(i), given.get(i)));
+        } catch (SecondSolverException e) {
+            doubts.add(new Doubt(Outcome.NOT_CONFIRMED, e.getMessage()));
         }
-        if (!satisfiable.isEmpty()) {
-            String why = "it calls " + satisfiable.size() + " of " + scripts.size() + " parts satisfiable";
-            return new Opinion(obligation, Outcome.CONTRADICTED, scripts.size(), quantified, why, satisfiable);
+        ofParts(evidence.parts(), answers).ifPresent(doubts::add);
+        List<Doubt> ofClauses = evidence.derivations().stream()
+                .flatMap(it -> ofClause(it, answers).stream())
+                .toList();
+        doubts.addAll(ofClauses);
+        Optional<Doubt> worst = doubts.stream()
+                .filter(it -> it.outcome() == Outcome.CONTRADICTED)
+                .findFirst()
+                .or(() -> doubts.stream().findFirst());
+        Opinion opinion = new Opinion(
+                obligation,
+                worst.map(Doubt::outcome).orElse(scripts.isEmpty() ? Outcome.TRIVIAL : Outcome.CONFIRMED),
+                evidence.parts().size(),
+                (int) evidence.parts().stream().filter(Script::quantified).count(),
+                worst.map(Doubt::why).orElse(""),
+                scripts.stream()
+                        .filter(it -> answers.get(it) == Answer.SATISFIABLE)
+                        .toList());
+        int derived = evidence.derivations().size() - ofClauses.size();
+        return new SecondOpinion(solver.name(), new Counted(List.of(opinion), derived, ofClauses.size()));
+    }
+
+    private record Doubt(Outcome outcome, String why) {}
+
+    private static Optional<Doubt> ofParts(List<Script> parts, Map<String, Answer> answers) {
+        List<Answer> given = parts.stream().map(it -> answers.get(it.text())).toList();
+        int satisfiable = Collections.frequency(given, Answer.SATISFIABLE);
+        int open = parts.size() - Collections.frequency(given, Answer.UNSATISFIABLE);
+        String ofAll = " of " + parts.size() + " parts";
+        if (satisfiable > 0) {
+            return Optional.of(new Doubt(Outcome.CONTRADICTED, "it calls " + satisfiable + ofAll + " satisfiable"));
         }
-        if (unknown > 0) {
-            String why = "it says unknown to " + unknown + " of " + scripts.size() + " parts";
-            return new Opinion(obligation, Outcome.NOT_CONFIRMED, scripts.size(), quantified, why, List.of());
+        return open == 0
+                ? Optional.empty()
+                : Optional.of(new Doubt(Outcome.NOT_CONFIRMED, "it says unknown to " + open + ofAll));
+    }
+
+    private static Optional<Doubt> ofClause(Derivation derivation, Map<String, Answer> answers) {
+        String clause = "the clause \"" + derivation.origin() + "\" is not derived: ";
+        if (derivation instanceof Derivation.Refused refused) {
+            return Optional.of(new Doubt(Outcome.CONTRADICTED, clause + refused.why()));
         }
-        return new Opinion(obligation, Outcome.CONFIRMED, scripts.size(), quantified, "", List.of());
+        if (derivation instanceof Derivation.Missing missing) {
+            return Optional.of(new Doubt(Outcome.NOT_CONFIRMED, clause + missing.why()));
+        }
+        List<Answer> given = ((Derivation.Steps) derivation)
+                .scripts().stream().map(answers::get).toList();
+        if (given.contains(Answer.SATISFIABLE)) {
+            return Optional.of(new Doubt(Outcome.CONTRADICTED, clause + "a ground step has a counterexample"));
+        }
+        return given.stream().allMatch(Answer.UNSATISFIABLE::equals)
+                ? Optional.empty()
+                : Optional.of(new Doubt(Outcome.NOT_CONFIRMED, clause + "a ground step is undecided"));
     }
 }

@@ -14,6 +14,7 @@ import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Certificate;
+import dev.earshot.verifier.smt.Evidence;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.store.ProofStore;
@@ -281,7 +282,7 @@ public final class Verifier {
                 .filter(obligation -> decided.get(obligation).isProved())
                 .toList();
         // no proof is from a store, so each has its certificate
-        List<SecondOpinion.Opinion> opinions = workers.all(
+        List<SecondOpinion> opinions = workers.all(
                 proved,
                 obligation -> "second solver: " + obligation.name(),
                 obligation -> opinion(
@@ -289,13 +290,13 @@ public final class Verifier {
                         prover,
                         obligation,
                         ((Outcome.Proved) decided.get(obligation).outcome().orElseThrow()).certificate()));
-        return new SecondOpinion(solver.name(), opinions);
+        return SecondOpinion.joined(solver.name(), opinions);
     }
 
-    private static SecondOpinion.Opinion opinion(
+    private static SecondOpinion opinion(
             SecondSolver solver, Prover prover, Obligation obligation, Certificate certificate) {
         try {
-            return SecondOpinion.of(solver, obligation.name(), prover.evidence(certificate));
+            return SecondOpinion.of(solver, obligation.name(), Evidence.of(prover, certificate));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the verification was interrupted", e);

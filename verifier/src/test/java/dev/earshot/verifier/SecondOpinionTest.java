@@ -3,14 +3,28 @@ package dev.earshot.verifier;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.verifier.SecondSolver.Answer;
+import dev.earshot.verifier.smt.Evidence;
+import dev.earshot.verifier.smt.script.Derivation;
 import dev.earshot.verifier.smt.script.Script;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SecondOpinionTest {
     private static SecondOpinion.Opinion opinion(Answer... answers) throws InterruptedException {
-        return SecondOpinion.of(
-                solver(answers), "agreement", List.of(new Script("one", false), new Script("two", false)));
+        return ofParts(solver(answers), "agreement", List.of(new Script("one", false), new Script("two", false)));
+    }
+
+    private static SecondOpinion.Opinion ofParts(SecondSolver solver, String obligation, List<Script> parts)
+            throws InterruptedException {
+        return SecondOpinion.of(solver, obligation, new Evidence(parts, List.of()))
+                .opinions()
+                .get(0);
+    }
+
+    /** The opinion on a proof of one part, from a premise and this clause. */
+    private static SecondOpinion with(Derivation clause, Answer... answers) throws InterruptedException {
+        List<Derivation> clauses = List.of(new Derivation.Steps("given", List.of()), clause);
+        return SecondOpinion.of(solver(answers), "agreement", new Evidence(List.of(new Script("one", false)), clauses));
     }
 
     private static SecondSolver solver(Answer... answers) {
@@ -28,10 +42,36 @@ class SecondOpinionTest {
     }
 
     @Test
+    void a_proof_is_confirmed_only_if_every_clause_is_derived() throws InterruptedException {
+        Derivation steps = new Derivation.Steps("overlap", List.of("step"));
+
+        SecondOpinion all = SecondOpinion.joined(
+                "it",
+                List.of(
+                        with(steps, Answer.UNSATISFIABLE, Answer.UNSATISFIABLE),
+                        with(steps, Answer.UNSATISFIABLE, Answer.UNKNOWN),
+                        with(steps, Answer.UNKNOWN, Answer.SATISFIABLE),
+                        with(steps),
+                        with(new Derivation.Missing("overlap", "too large"), Answer.UNSATISFIABLE),
+                        with(new Derivation.Refused("overlap", "not fresh"))));
+
+        assertThat(all.opinions())
+                .map(it -> it.outcome() + " " + it.contradicted() + " " + it.why())
+                .containsExactly(
+                        "CONFIRMED [] ",
+                        "NOT_CONFIRMED [] the clause \"overlap\" is not derived: a ground step is undecided",
+                        "CONTRADICTED [step] the clause \"overlap\" is not derived: a ground step has a counterexample",
+                        "NOT_CONFIRMED [] 0 answers to 2 scripts",
+                        "NOT_CONFIRMED [] the clause \"overlap\" is not derived: too large",
+                        "CONTRADICTED [] the clause \"overlap\" is not derived: not fresh");
+        assertThat(all.derived()).isEqualTo(7);
+        assertThat(all.notDerived()).isEqualTo(5);
+    }
+
+    @Test
     void a_proof_that_needs_no_solver_is_not_confirmed_by_one() throws InterruptedException {
         SecondOpinion opinion = new SecondOpinion(
-                "it",
-                List.of(SecondOpinion.of(solver(), "validity", List.of()), opinion(Answer.UNKNOWN, Answer.UNKNOWN)));
+                "it", List.of(ofParts(solver(), "validity", List.of()), opinion(Answer.UNKNOWN, Answer.UNKNOWN)));
 
         assertThat(opinion.count(SecondOpinion.Outcome.CONFIRMED)).isZero();
         assertThat(opinion.count(SecondOpinion.Outcome.TRIVIAL)).isEqualTo(1);
@@ -43,7 +83,7 @@ class SecondOpinionTest {
         List<Script> parts = List.of(new Script("one", true), new Script("two", false));
 
         for (Answer answer : Answer.values()) {
-            SecondOpinion.Opinion opinion = SecondOpinion.of(solver(answer, answer), "agreement", parts);
+            SecondOpinion.Opinion opinion = ofParts(solver(answer, answer), "agreement", parts);
 
             assertThat(new SecondOpinion("it", List.of(opinion, opinion)).quantified())
                     .isEqualTo(2);

@@ -90,6 +90,8 @@ final class JsonReport {
         node.put("trivial", opinion.count(SecondOpinion.Outcome.TRIVIAL));
         node.put("scripts", opinion.scripts());
         node.put("quantified", opinion.quantified());
+        node.put("derived", opinion.derived());
+        node.put("notDerived", opinion.notDerived());
         List<SecondOpinion.Opinion> others = opinion.opinions().stream()
                 .filter(SecondOpinion.Opinion::isDoubted)
                 .toList();

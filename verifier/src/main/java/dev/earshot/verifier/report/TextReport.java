@@ -170,6 +170,10 @@ final class TextReport {
                 + (opinion.quantified() == 0 ? "" : ", " + opinion.quantified() + " of them with quantifiers")
                 + (trivial == 0 ? "" : "; " + Columns.count(trivial, "other proof") + " needed no solver")
                 + "\n");
+        if (opinion.derived() + opinion.notDerived() > 0) {
+            text.append("kernel: " + Columns.count(opinion.derived(), "clause") + " derived, " + opinion.notDerived()
+                    + " not derived\n");
+        }
         for (SecondOpinion.Opinion each : opinion.opinions()) {
             if (each.isDoubted()) {
                 boolean contradicted = each.outcome() == SecondOpinion.Outcome.CONTRADICTED;

@@ -4,17 +4,16 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
-import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Clauses;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.script.Instance;
-import dev.earshot.verifier.smt.script.Script;
 import dev.earshot.verifier.smt.script.ScriptWriter;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -101,25 +100,7 @@ final class GuidedSolver {
                 .text();
     }
 
-    /**
-     * The clauses as a script for a solver that knows nothing of patterns: with the instances that the refutation used
-     * in place of what has variables. Where these cannot be had, or are not enough for Z3 itself, the clauses stay as
-     * they are, and the script says so.
-     *
-     * @return empty if one of the clauses is {@code false}, which leaves nothing to solve
-     */
-    Optional<Script> evidence(Leaf leaf, Guidance guidance, long units) {
-        List<Clause> clauses = Clauses.of(leaf, guidance.tier());
-        if (clauses.stream().anyMatch(clause -> clause.matrix() == Literal.FALSE)) {
-            return Optional.empty();
-        }
-        return Optional.of(instances(clauses, guidance, units)
-                .map(instances -> ScriptWriter.ground(title(leaf), clauses, instances))
-                .orElseGet(() -> ScriptWriter.quantified(
-                        title(leaf), clauses, "as the instances could not be taken from Z3's proof", List.of())));
-    }
-
-    /** Instances that Z3 refutes together with the clauses without variables; empty if none are found. */
+    /** Instances that Z3 refutes, also of clauses without variables; empty if none are found. */
     Optional<Set<Instance>> instances(List<Clause> clauses, Guidance guidance, long units) {
         return z3.withProofs(context -> instances(context, clauses, guidance, units));
     }
@@ -138,14 +119,21 @@ final class GuidedSolver {
             if (instances.isEmpty()) {
                 return instances;
             }
-            List<Clause> ground =
-                    clauses.stream().filter(it -> it.variables().isEmpty()).toList();
-            Solver second = filled(context.mkSimpleSolver(), ground, translation);
-            instances.get().forEach(instance -> Z3.add(second, translation.formula(instance)));
+            Solver second = context.mkSimpleSolver();
+            Map<BoolExpr, Instance> marks = new LinkedHashMap<>();
+            for (Instance instance : instances.get()) {
+                BoolExpr mark = context.mkBoolConst("instance " + marks.size());
+                marks.put(mark, instance);
+                second.assertAndTrack(translation.formula(instance), mark);
+            }
             Guidance usual = new Guidance(guidance.tier(), guidance.seed(), false);
             Check again = z3.check(context, second, params(context, usual), units);
             Reference.reachabilityFence(translation);
-            return again.verdict() == Check.Verdict.UNSATISFIABLE ? instances : Optional.empty();
+            if (again.verdict() != Check.Verdict.UNSATISFIABLE) {
+                return Optional.empty();
+            }
+            marks.keySet().retainAll(List.of(second.getUnsatCore()));
+            return Optional.of(new LinkedHashSet<>(marks.values()));
         }
     }
 
@@ -153,7 +141,7 @@ final class GuidedSolver {
         return tier == Tier.EAGER || tier == Tier.QUORUMS || tier == Tier.SIDES || tier == Tier.SPARSE;
     }
 
-    private static String title(Leaf leaf) {
+    static String title(Leaf leaf) {
         return leaf.sequent().name() + "\n" + leaf.readable();
     }
 

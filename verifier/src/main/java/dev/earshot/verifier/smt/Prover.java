@@ -314,9 +314,11 @@ public final class Prover {
      * nor our luck; where the instances cannot be extracted, the quantifiers stay.
      */
     public List<Script> evidence(Certificate certificate) {
-        return certificate.steps().stream()
-                .flatMap(step -> guided.evidence(step.leaf(), step.guidance(), step.units()).stream())
-                .toList();
+        return Evidence.of(this, certificate).parts();
+    }
+
+    GuidedSolver guided() {
+        return guided;
     }
 
     /** The labels of what the proof used, as far as the solver tells, among them those of axioms. */

@@ -60,9 +60,10 @@ final class UsedInstances {
         return formulas;
     }
 
-    /** The instances that the proof makes; empty if one of them cannot be told from it. */
+    /** The clauses without variables, and the instances that the proof makes; empty if one of them cannot be told from it. */
     Optional<Set<Instance>> of(Expr<?> proof) {
         Set<Instance> ground = new LinkedHashSet<>();
+        clauses.stream().filter(it -> it.variables().isEmpty()).forEach(it -> ground.add(new Instance(it, List.of())));
         Set<Expr<?>> seen = new HashSet<>();
         Deque<Expr<?>> open = new ArrayDeque<>(List.of(proof));
         while (!open.isEmpty()) {

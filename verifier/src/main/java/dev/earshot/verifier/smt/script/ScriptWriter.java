@@ -63,6 +63,14 @@ public final class ScriptWriter {
         return new Script(writer.text(title + "\nquantifiers: " + quantifiers, options), kept > 0);
     }
 
+    /** A formula without binders, whose variables are constants. */
+    static String step(String title, Term formula) {
+        ScriptWriter writer = new ScriptWriter();
+        TermPrinter printer = new TermPrinter(writer.signature, List.copyOf(formula.free()));
+        writer.assertions.append(printer.constants()).append("(assert " + printer.print(formula) + ")\n");
+        return writer.text(title, List.of());
+    }
+
     private void assertClause(Clause clause) {
         TermPrinter printer = new TermPrinter(signature, clause.variables());
         String formula = printer.print(clause.matrix());

@@ -36,6 +36,14 @@ final class TermPrinter {
                 .collect(Collectors.joining(" ", "(", ")"));
     }
 
+    /** Declares the variables as constants. */
+    String constants() {
+        return variables.entrySet().stream()
+                .map(each -> "(declare-fun " + each.getValue() + " () "
+                        + signature.sort(each.getKey().sort()) + ")\n")
+                .collect(Collectors.joining());
+    }
+
     String print(Term term) {
         Map<Term, Integer> uses = new LinkedHashMap<>();
         count(term, uses);
