@@ -78,6 +78,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.smt..",
+                    "dev.earshot.verifier.reduction.encoding",
                     "dev.earshot.verifier.reduction",
                     "dev.earshot.verifier.reduction.derivation",
                     "dev.earshot.verifier.kernel",

@@ -15,6 +15,8 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.derivation.Trail;
+import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import dev.earshot.verifier.reduction.quorums.Focus;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +41,7 @@ public final class Clauses {
     private static final int LARGEST_PIECE = 100;
 
     private final List<Clause> clauses = new ArrayList<>();
-    private final Tier tier;
+    private final Encoding encoding;
     private final Sets sets;
     private final Trail trail;
     private final Focus focus = new Focus(Sets.CARD);
@@ -48,20 +50,22 @@ public final class Clauses {
     private int skolems;
     private int proxies;
 
-    private Clauses(Tier tier, Sets sets, Trail trail) {
-        this.tier = tier;
+    private Clauses(Encoding encoding, Sets sets, Trail trail) {
+        this.encoding = encoding;
         this.sets = sets;
         this.trail = trail;
     }
 
     /** The clauses of a leaf. */
-    public static List<Clause> of(Leaf leaf, Tier tier) {
-        return of(leaf, tier, new Trail());
+    @SuppressWarnings("exports")
+    public static List<Clause> of(Leaf leaf, Encoding encoding) {
+        return of(leaf, encoding, new Trail());
     }
 
     /** The same, with notes from which they can be derived. */
-    public static List<Clause> of(Leaf leaf, Tier tier, Trail trail) {
-        Clauses result = new Clauses(tier, new Sets(tier, leaf.senders(), trail), trail);
+    @SuppressWarnings("exports")
+    public static List<Clause> of(Leaf leaf, Encoding encoding, Trail trail) {
+        Clauses result = new Clauses(encoding, new Sets(encoding, leaf.senders(), trail), trail);
         for (Labelled hypothesis : leaf.hypotheses()) {
             result.add(hypothesis.label(), trail.premise(NormalForm.of(hypothesis.formula())));
         }
@@ -69,17 +73,17 @@ public final class Clauses {
         result.isGoal = true;
         result.add("not " + goal.label(), trail.premise(NormalForm.of(Terms.not(goal.formula()))));
         List<Clause> all = new ArrayList<>(result.clauses);
-        if (tier.isByQuorums()) {
+        if (encoding.has(Feature.BY_QUORUMS)) {
             all.addAll(result.sets.quorums(leaf.formulas()));
             result.focus.marks().forEach(mark -> all.add(Clause.of(mark)));
         } else {
             all.addAll(result.sets.axioms());
         }
-        if (tier.looksFurther()) {
+        if (encoding.has(Feature.FURTHER)) {
             all.addAll(Extremes.of(all, goal.formula()));
         }
-        all.addAll(Seeds.of(all, tier));
-        all.addAll(RingAxioms.of(all, tier));
+        all.addAll(Seeds.of(all, encoding));
+        all.addAll(RingAxioms.of(all, encoding));
         return all;
     }
 
@@ -212,12 +216,12 @@ public final class Clauses {
         Term plain = sets.withoutCounts(matrix);
         List<Var> variables = List.copyOf(plain.free());
         Focus.Usual usual = marked -> Triggers.of(variables, plain, isGoal, marked);
-        List<List<Term>> patterns =
-                new ArrayList<>(tier.isByQuorums() ? focus.patterns(plain, usual) : usual.patterns(sets.makers(plain)));
-        if (tier.looksFurther()) {
+        List<List<Term>> patterns = new ArrayList<>(
+                encoding.has(Feature.BY_QUORUMS) ? focus.patterns(plain, usual) : usual.patterns(sets.makers(plain)));
+        if (encoding.has(Feature.FURTHER)) {
             patterns.addAll(Triggers.ofProxy(variables, plain));
         }
-        boolean isPutOff = tier == Tier.SHALLOW && Rewriting.contains(plain, Clauses::isWitness);
+        boolean isPutOff = encoding.has(Feature.LATE_WITNESSES) && Rewriting.contains(plain, Clauses::isWitness);
         Term stated = plain instanceof Apply apply && apply.size() > LARGEST_TREE ? inPieces.apply(plain) : plain;
         clauses.add(new Clause(origin, variables, stated, patterns, isPutOff ? PUT_OFF : 1));
         trail.clause(stated, matrix);

@@ -21,6 +21,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -36,22 +38,22 @@ final class RingAxioms {
      * None, unless the clauses speak of the ring. Laps say nothing new of positions alone, and cost an instance for
      * each pair.
      */
-    static List<Clause> of(List<Clause> clauses, Tier tier) {
+    static List<Clause> of(List<Clause> clauses, Encoding encoding) {
         List<Function> used = clauses.stream()
                 .flatMap(clause -> Rewriting.functions(clause.matrix()).stream())
                 .filter(function -> function.role() == Role.RING)
                 .toList();
         if (used.contains(Function.IN_TURN)) {
             // the last axiom has an instance for each pair
-            return tier.isNarrow() ? all().subList(0, 2) : all();
+            return encoding.has(Feature.FEW_INSTANCES) ? all().subList(0, 2) : all();
         }
         // sets taken three at a time have too many witnesses to place each in the ring
-        if (used.isEmpty() || tier == Tier.TRIPLES) {
+        if (used.isEmpty() || encoding.has(Feature.ONLY_THREE_SETS)) {
             return List.of();
         }
         boolean hasSets = clauses.stream()
                 .anyMatch(clause -> Rewriting.functions(clause.matrix()).contains(Sets.CARD));
-        return tier.isNarrow() && hasSets ? List.of(range()) : all().subList(0, 1);
+        return encoding.has(Feature.FEW_INSTANCES) && hasSets ? List.of(range()) : all().subList(0, 1);
     }
 
     /** The first conjunct of the axiom of positions, which is all that bounds on integers need. */

@@ -9,6 +9,8 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,13 +33,13 @@ final class Seeds {
 
     private Seeds() {}
 
-    static List<Clause> of(List<Clause> clauses, Tier tier) {
+    static List<Clause> of(List<Clause> clauses, Encoding encoding) {
         Seeds seeds = new Seeds();
         clauses.forEach(seeds::collect);
         if (seeds.processes.isEmpty()) {
             seeds.processes.add(Terms.apply(Function.of("anyproc", List.of(), Sort.PID, Role.SKOLEM)));
         }
-        seeds.make(tier);
+        seeds.make(encoding);
         return seeds.seeds;
     }
 
@@ -92,7 +94,7 @@ final class Seeds {
                         && function.role() != Role.SET;
     }
 
-    private void make(Tier tier) {
+    private void make(Encoding encoding) {
         Var p = Var.fresh("p", Sort.PID);
         for (Term process : processes) {
             mark(process);
@@ -105,23 +107,23 @@ final class Seeds {
             if (Triggers.isDefined(function)) {
                 marked("seed", List.of(p), p, atP);
             }
-            if (tier.looksFurther() && function.role() == Role.OPERATOR && function.result() == Sort.PID) {
+            if (encoding.has(Feature.FURTHER) && function.role() == Role.OPERATOR && function.result() == Sort.PID) {
                 marked("seed", List.of(p), atP, atP);
             }
-            // each value multiplies the sets, so the narrow tier tries only those that the leaf names
-            if (!tier.isNarrow()
+            // each value multiplies the sets, so the narrow encoding tries only those that the leaf names
+            if (!encoding.has(Feature.FEW_INSTANCES)
                     && isValue(Terms.apply(function, processes.iterator().next()))
                     && wanted.contains(function.result())) {
-                if (tier == Tier.RICH && function.role() != Role.SKOLEM) {
+                if (encoding.has(Feature.ALL_VALUES) && function.role() != Role.SKOLEM) {
                     marked("seed", List.of(p), atP, atP);
                 }
                 processes.forEach(process -> values.add(Terms.apply(function, process)));
             }
         }
-        if (tier.looksFurther()) {
+        if (encoding.has(Feature.FURTHER)) {
             witnesses.forEach(term -> marked("seed", List.copyOf(term.free()), term, term));
         }
-        if (tier.isBySenders()) {
+        if (encoding.has(Feature.BY_SENDERS)) {
             // f and the phase are integers too, but hardly values that anybody counts
             values.removeIf(value -> Rewriting.functions(value).stream().allMatch(it -> it.role() == Role.PARAMETER));
         }

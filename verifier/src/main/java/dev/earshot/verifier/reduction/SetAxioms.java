@@ -18,6 +18,8 @@ import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,13 +43,13 @@ final class SetAxioms {
 
     private SetAxioms() {}
 
-    static List<Clause> ofAllSets(Tier tier) {
+    static List<Clause> ofAllSets(Encoding encoding) {
         List<Clause> axioms = new ArrayList<>();
         axioms.add(new Clause("n", List.of(), le(integer(1), n()), List.of()));
         axioms.add(axiom("bound", List.of(S), and(le(integer(0), card(S)), le(card(S), n())), card(S)));
         axioms.add(axiom("elem", List.of(E, S), implies(in(E, S), ge(card(S), integer(1))), in(E, S)));
         List<List<Term>> all = new ArrayList<>(List.of(List.of(in(E, S))));
-        if (tier.looksFurther()) {
+        if (encoding.has(Feature.FURTHER)) {
             all.add(List.of(apply(Triggers.seed(Sort.PID), E), card(S)));
         }
         axioms.add(new Clause("co-elem", List.of(E, S), or(in(E, S), lt(card(S), n())), all));
@@ -55,24 +57,26 @@ final class SetAxioms {
         Term outside = witness("outsider", S);
         Clause member = axiom("wit", List.of(S), or(le(card(S), integer(0)), in(inside, S)), card(S));
         Clause outsider = axiom("co-wit", List.of(S), or(ge(card(S), n()), not(in(outside, S))), card(S));
-        if (tier.isBySenders()) {
+        if (encoding.has(Feature.BY_SENDERS)) {
             // the last one has an instance for each process, and thresholds do without it
-            Stream.concat(Stream.of(member, outsider), ofTwoSets().stream().limit(tier.isNarrow() ? 3 : 4))
+            Stream.concat(
+                            Stream.of(member, outsider),
+                            ofTwoSets().stream().limit(encoding.has(Feature.FEW_INSTANCES) ? 3 : 4))
                     .forEach(axiom -> axioms.add(ofCompared(axiom)));
             return axioms;
         }
         axioms.addAll(List.of(member, outsider));
-        if (tier == Tier.TRIPLES) {
+        if (encoding.has(Feature.ONLY_THREE_SETS)) {
             axioms.addAll(List.of(larger(), union()));
             axioms.addAll(ofThreeSets());
             return axioms;
         }
         axioms.addAll(ofTwoSets());
-        if (tier.looksFurther()) {
+        if (encoding.has(Feature.FURTHER)) {
             axioms.addAll(ofTwoSetsAndTheRest());
             axioms.add(twoMore());
         }
-        if (tier == Tier.RICH) {
+        if (encoding.has(Feature.THREE_SETS)) {
             axioms.addAll(ofThreeSets());
         }
         return axioms;

@@ -13,6 +13,8 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.kernel.Kernel;
 import dev.earshot.verifier.reduction.derivation.Trail;
+import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import dev.earshot.verifier.reduction.quorums.Quorums;
 import dev.earshot.verifier.reduction.quorums.Rule;
 import dev.earshot.verifier.reduction.quorums.Sparse;
@@ -45,7 +47,7 @@ final class Sets {
     /** On how many truth values that are the same for all members a count is split. */
     private static final int CASES = 3;
 
-    private final Tier tier;
+    private final Encoding encoding;
     private final Template.Holes holes = new Template.Holes();
     private final Map<Term, Function> sets = new LinkedHashMap<>();
     /** By skeleton, its set, with the holes for arguments. */
@@ -64,12 +66,12 @@ final class Sets {
     /** Positive while the sets of a bound are made. */
     private int derived;
 
-    Sets(Tier tier, Senders senders) {
-        this(tier, senders, new Trail());
+    Sets(Encoding encoding, Senders senders) {
+        this(encoding, senders, new Trail());
     }
 
-    Sets(Tier tier, Senders senders, Trail trail) {
-        this.tier = tier;
+    Sets(Encoding encoding, Senders senders, Trail trail) {
+        this.encoding = encoding;
         this.senders = senders;
         this.trail = trail;
         Var set = Var.fresh("s", SET);
@@ -90,7 +92,10 @@ final class Sets {
                 known = Terms.rebuild(apply.symbol(), arguments);
                 few(known);
             } else if (term instanceof Bind bind) {
-                known = counted(withoutCounts(bind.body(), done), bind.variable(), tier.isByQuorums() ? CASES : 0);
+                known = counted(
+                        withoutCounts(bind.body(), done),
+                        bind.variable(),
+                        encoding.has(Feature.BY_QUORUMS) ? CASES : 0);
                 trail.counted(bind, known);
             } else {
                 known = term;
@@ -180,7 +185,7 @@ final class Sets {
      */
     Set<Var> makers(Term matrix) {
         Set<Var> makers = new LinkedHashSet<>();
-        if (tier.isOfWholes()) {
+        if (!encoding.has(Feature.PARTS)) {
             Rewriting.visit(matrix, part -> {
                 if (part instanceof Apply apply && apply.is(CARD)) {
                     apply.free().stream().filter(it -> it.sort() == Sort.PID).forEach(makers::add);
@@ -199,29 +204,30 @@ final class Sets {
     List<Clause> axioms() {
         List<Clause> all = new ArrayList<>(definitions);
         if (!sets.isEmpty()) {
-            all.addAll(SetAxioms.ofAllSets(tier));
+            all.addAll(SetAxioms.ofAllSets(encoding));
         }
         return all;
     }
 
-    /** What {@link Tier#QUORUMS} knows of sets in the place of {@link #axioms}, for a proof about these formulas. */
+    /** What {@link Feature#BY_QUORUMS} knows of sets in the place of {@link #axioms}, for a proof about these formulas. */
     List<Clause> quorums(List<Term> formulas) {
         Term lies = senders.lies(holes.element, formulas);
         Term liars = set(lies, holes.element);
         Quorums quorums = new Quorums(CARD, IN, liars);
         quorums.define(trail);
-        List<Rule> rules = new ArrayList<>(tier == Tier.SPARSE ? sparse(new Sparse(quorums)) : quorums.axioms());
-        if (tier == Tier.SIDES) {
+        List<Rule> rules =
+                new ArrayList<>(encoding.has(Feature.FEW_PAIRS) ? sparse(new Sparse(quorums)) : quorums.axioms());
+        if (encoding.has(Feature.BOTH_SIDES)) {
             rules.addAll(quorums.ofBothSides());
         }
-        if (tier != Tier.QUORUMS) {
+        if (encoding.has(Feature.FIRST_POSITIONS)) {
             RingAxioms.ofFirst(Terms.apply(CARD, liars), holes.element, lies)
                     .ifPresent(size -> rules.add(new Rule("first positions", size, List.of())));
         }
         made.forEach((skeleton, part) -> Senders.heard(skeleton, holes.element)
                 .filter(heard -> !heard.equals(skeleton))
                 .ifPresent(heard -> {
-                    if (tier != Tier.SPARSE
+                    if (!encoding.has(Feature.FEW_PAIRS)
                             && ((Apply) heard).argument(0) instanceof Var receiver
                             && part.free().contains(receiver)) {
                         rules.add(quorums.forOtherReceivers(part, receiver));
@@ -282,7 +288,7 @@ final class Sets {
         Set<List<Term>> patterns = new LinkedHashSet<>();
         patterns.add(List.of(in));
         Rewriting.visit(skeleton, part -> {
-            if (!tier.isByQuorums()
+            if (!encoding.has(Feature.BY_QUORUMS)
                     && part instanceof Apply apply
                     && apply.free().contains(holes.element)
                     && Triggers.isPattern(apply)) {
@@ -297,10 +303,10 @@ final class Sets {
             RingAxioms.ofSize(Terms.apply(CARD, made), holes.element, skeleton, parameters.get(0))
                     .ifPresent(bound -> fact(made, parameters, bound));
         }
-        if (!tier.isOfWholes()) {
+        if (encoding.has(Feature.PARTS)) {
             structure(made, parameters, skeleton);
         }
-        if (tier.isBySenders()) {
+        if (encoding.has(Feature.BY_SENDERS)) {
             bySenders(made, parameters, skeleton);
         }
     }
@@ -308,7 +314,7 @@ final class Sets {
     /** Relates the set to a few others that are chosen for it, or marks it to be compared with all marked sets. */
     private void bySenders(Term made, List<Var> parameters, Term skeleton) {
         Term before = Rewriting.replace(skeleton, (function, at) -> Terms.apply(Triggers.before(function), at));
-        if (tier.isNarrow() && before != skeleton) {
+        if (encoding.has(Feature.FEW_INSTANCES) && before != skeleton) {
             bound(made, parameters, new Bound(List.of(before), List.of(skeleton)));
             bound(made, parameters, new Bound(List.of(skeleton), List.of(before)));
         } else if (Senders.heard(skeleton, holes.element).isEmpty()) {

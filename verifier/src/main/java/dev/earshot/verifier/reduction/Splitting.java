@@ -18,6 +18,8 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.walk.TermMemo;
 import dev.earshot.verifier.reduction.distinct.Lemmas;
 import dev.earshot.verifier.reduction.distinct.ValueCounts;
+import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import dev.earshot.verifier.reduction.quorums.Picks;
 import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.ArrayList;
@@ -93,9 +95,10 @@ public final class Splitting {
         return splitting.goal(start, new Labelled(plain.goal().label(), goal));
     }
 
-    /** The plain sequent in the form that the tier is to take apart. */
-    public static Sequent prepared(Sequent plain, Tier tier) {
-        return tier.isByQuorums() ? Picks.inserted(plain, new Naming.Alpha()::canonical) : plain;
+    /** The plain sequent in the form that the encoding is to take apart. */
+    @SuppressWarnings("exports")
+    public static Sequent prepared(Sequent plain, Encoding encoding) {
+        return encoding.has(Feature.BY_QUORUMS) ? Picks.inserted(plain, new Naming.Alpha()::canonical) : plain;
     }
 
     /** An equivalent sequent, in which positions tell whether a process is the first one, or the neighbour of another. */

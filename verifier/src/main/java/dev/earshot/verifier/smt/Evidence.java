@@ -39,7 +39,7 @@ public record Evidence(List<Script> parts, List<Derivation> derivations) {
         List<Derivation> derivations = new ArrayList<>();
         for (Certificate.Step step : certificate.steps()) {
             Trail trail = new Trail();
-            List<Clause> clauses = Clauses.of(step.leaf(), step.guidance().tier(), trail).stream()
+            List<Clause> clauses = Clauses.of(step.leaf(), step.guidance().encoding(), trail).stream()
                     .map(change)
                     .toList();
             // a false clause leaves nothing to solve, but must be derived like any other

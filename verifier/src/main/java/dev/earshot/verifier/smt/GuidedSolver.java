@@ -7,7 +7,8 @@ import com.microsoft.z3.Solver;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Clauses;
 import dev.earshot.verifier.reduction.Leaf;
-import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import dev.earshot.verifier.smt.script.Instance;
 import dev.earshot.verifier.smt.script.ScriptWriter;
 import java.lang.ref.Reference;
@@ -39,7 +40,7 @@ final class GuidedSolver {
      * @param oldestFirst whether it splits first on instances that few others led to, and not on those of recent
      *     conflicts: short proofs then come sooner, and some long ones never
      */
-    record Guidance(Tier tier, int seed, boolean oldestFirst) {}
+    record Guidance(Encoding encoding, int seed, boolean oldestFirst) {}
 
     GuidedSolver(Z3 z3) {
         this.z3 = z3;
@@ -50,7 +51,7 @@ final class GuidedSolver {
         if (z3.isCancelled()) {
             return Z3.CANCELLED;
         }
-        List<Clause> clauses = Clauses.of(leaf, guidance.tier());
+        List<Clause> clauses = Clauses.of(leaf, guidance.encoding());
         return z3.unlessCancelled(Z3.CANCELLED, context -> {
             ClauseTranslation translation = new ClauseTranslation(context);
             Solver solver = filled(solver(context, guidance), clauses, translation);
@@ -64,7 +65,7 @@ final class GuidedSolver {
 
     /** The origins of the clauses in a leaf's unsat core; all origins if the refutation is not found again. */
     Set<String> core(Leaf leaf, Guidance guidance, long units) {
-        List<Clause> clauses = Clauses.of(leaf, guidance.tier());
+        List<Clause> clauses = Clauses.of(leaf, guidance.encoding());
         Set<String> origins = new LinkedHashSet<>();
         clauses.forEach(clause -> origins.add(clause.origin()));
         return z3.in(context -> {
@@ -91,12 +92,12 @@ final class GuidedSolver {
     /**
      * The clauses of the leaf as a script for any SMT-LIB 2 solver with patterns; it answers as {@link #check} does.
      */
-    String script(Leaf leaf, Tier tier) {
+    String script(Leaf leaf, Encoding encoding) {
         List<String> options = new ArrayList<>(List.of(":auto_config false", ":smt.mbqi false"));
-        if (isEager(tier)) {
+        if (encoding.has(Feature.MULTI_PATTERNS)) {
             options.add(":smt.qi.max_multi_patterns " + ALL_PATTERNS);
         }
-        return ScriptWriter.quantified(title(leaf), Clauses.of(leaf, tier), "with the prover's patterns", options)
+        return ScriptWriter.quantified(title(leaf), Clauses.of(leaf, encoding), "with the prover's patterns", options)
                 .text();
     }
 
@@ -126,7 +127,7 @@ final class GuidedSolver {
                 marks.put(mark, instance);
                 second.assertAndTrack(translation.formula(instance), mark);
             }
-            Guidance usual = new Guidance(guidance.tier(), guidance.seed(), false);
+            Guidance usual = new Guidance(guidance.encoding(), guidance.seed(), false);
             Check again = z3.check(context, second, params(context, usual), units);
             Reference.reachabilityFence(translation);
             if (again.verdict() != Check.Verdict.UNSATISFIABLE) {
@@ -135,10 +136,6 @@ final class GuidedSolver {
             marks.keySet().retainAll(List.of(second.getUnsatCore()));
             return Optional.of(new LinkedHashSet<>(marks.values()));
         }
-    }
-
-    private static boolean isEager(Tier tier) {
-        return tier == Tier.EAGER || tier == Tier.QUORUMS || tier == Tier.SIDES || tier == Tier.SPARSE;
     }
 
     static String title(Leaf leaf) {
@@ -168,7 +165,7 @@ final class GuidedSolver {
         if (guidance.oldestFirst()) {
             params.add("case_split", BY_GENERATION);
         }
-        if (isEager(guidance.tier())) {
+        if (guidance.encoding().has(Feature.MULTI_PATTERNS)) {
             params.add("qi.max_multi_patterns", ALL_PATTERNS);
         }
         return params;

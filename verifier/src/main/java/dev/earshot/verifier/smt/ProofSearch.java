@@ -26,8 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,7 @@ public final class ProofSearch {
     private final Map<Split, List<Task>> tasks = new HashMap<>();
     private final Map<Choice.Alternative, List<Task>> opened = new HashMap<>();
     private final Map<Sequent, Step> proved = new HashMap<>();
+    private final Map<Step, Strategy> finders = new HashMap<>();
     private final Map<Asked, Check> checked = new HashMap<>();
 
     /** Whether small groups refute a leaf, by its fingerprint. */
@@ -103,8 +106,8 @@ public final class ProofSearch {
             if (attempt.tier() == strategy.tier()) {
                 Run run = new Run(attempt, strategy);
                 Sequent flat = plain.computeIfAbsent(sequent, it -> new Flattening(it).plain());
-                Sequent named = strategy.isByPositions() ? Splitting.byPositions(flat) : flat;
-                if (run.proves(Splitting.prepared(named, strategy.tier()))) {
+
+                if (run.proves(Splitting.prepared(strategy.form().of(flat), strategy.encoding()))) {
                     steps = run.steps;
                     return true;
                 }
@@ -118,6 +121,10 @@ public final class ProofSearch {
     /** The proof, once {@link #proves} has answered true. */
     Certificate certificate() {
         return new Certificate(steps);
+    }
+
+    private Set<Strategy> contributors() {
+        return steps.stream().map(finders::get).collect(Collectors.toSet());
     }
 
     /** The part at which the search failed, for people. */
@@ -160,26 +167,42 @@ public final class ProofSearch {
     public static final class Goal {
         private final Prover prover;
         private final Sequent sequent;
+        private final List<Strategy> table;
         private final LongAdder effort = new LongAdder();
         private LongConsumer spent = effort::add;
         /** Null before the first step, and after a proof. */
         private @Nullable ProofSearch failed;
 
         private Outcome.@Nullable Proved proof;
+        private Set<Strategy> contributors = Set.of();
 
         /** A proof that has not begun. */
         public Goal(Prover prover, Sequent sequent) {
+            this(prover, sequent, Strategy.TABLE);
+        }
+
+        /** The same with other strategies than the usual ones. */
+        @SuppressWarnings("exports")
+        public Goal(Prover prover, Sequent sequent, List<Strategy> table) {
+            this.table = table;
             this.prover = prover;
             this.sequent = sequent;
+        }
+
+        /** The strategies that proved a leaf of the proof; none before there is one. */
+        @SuppressWarnings("exports")
+        public Set<Strategy> contributors() {
+            return failed == null ? contributors : failed.contributors();
         }
 
         /** The proof, if one of the first strategies finds it. */
         public Optional<Outcome.Proved> glance() {
             if (failed == null && proof == null) {
                 ProofSearch search = prover.newSearch(units -> spent.accept(units));
-                if (prover.strategies(sequent, Stage.FIRST).stream()
+                if (prover.strategies(table, sequent, Stage.FIRST).stream()
                         .anyMatch(strategy -> strategy.stage() == Stage.FIRST && search.proves(sequent, strategy))) {
                     proof = new Outcome.Proved(effort.sum(), search.certificate());
+                    contributors = search.contributors();
                 } else {
                     failed = search;
                 }
@@ -197,7 +220,7 @@ public final class ProofSearch {
             spent = small::spend;
             return first.isPresent()
                     ? new Outcome.Proved(small.effort(), first.get().certificate())
-                    : prover.afterGlance(small, patience, Objects.requireNonNull(failed));
+                    : prover.afterGlance(table, small, patience, Objects.requireNonNull(failed));
         }
     }
 
@@ -205,7 +228,7 @@ public final class ProofSearch {
     private final class Run {
         private final Effort budget;
         private final Guidance guidance;
-        private final Cases cases;
+        private final Strategy strategy;
 
         /** The run is given up at the first check that needs more units than these. */
         private final long cap;
@@ -230,9 +253,9 @@ public final class ProofSearch {
 
         Run(Settings.Attempt attempt, Strategy strategy) {
             boolean isShort = strategy.stage().isShort();
-            this.cases = strategy.cases();
+            this.strategy = strategy;
             this.budget = attempt.effort();
-            this.guidance = new Guidance(attempt.tier(), attempt.seed(), isShort);
+            this.guidance = new Guidance(strategy.encoding(), attempt.seed(), isShort);
             this.limit = budget.perCheck();
             this.cap = isShort ? Math.max(1, limit / SHORT) : limit;
         }
@@ -240,7 +263,8 @@ public final class ProofSearch {
         boolean proves(Sequent sequent) {
             try {
                 return all(tasks.computeIfAbsent(
-                        new Split(sequent, cases != Cases.BY_SOLVER), it -> Splitting.tasks(sequent, it.hasCases())));
+                        new Split(sequent, strategy.cases() != Cases.BY_SOLVER),
+                        it -> Splitting.tasks(sequent, it.hasCases())));
             } catch (ArithmeticException e) {
                 // as where a sentinel, the largest long, takes the place of a field to which 1 is added
                 failure =
@@ -268,7 +292,7 @@ public final class ProofSearch {
             Failure nearest = null;
             int furthest = -1;
             List<Choice.Alternative> open = choice.alternatives();
-            if (forTests <= 0 || cases == Cases.UNGUESSED) {
+            if (forTests <= 0 || strategy.cases() == Cases.UNGUESSED) {
                 // untested guesses would take the budget of every strategy; the last alternative guesses no witness
                 open = open.subList(open.size() - 1, open.size());
             }
@@ -352,6 +376,7 @@ public final class ProofSearch {
                 }
                 step = new Step(leaf, guidance, budget.perCheck());
                 proved.put(leaf.sequent(), step);
+                finders.put(step, strategy);
             }
             leaves++;
             steps.add(step);

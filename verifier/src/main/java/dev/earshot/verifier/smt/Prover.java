@@ -170,12 +170,12 @@ public final class Prover {
     }
 
     /** Goes on with a search whose first strategies have failed. */
-    Outcome afterGlance(SmallGroups small, Patience patience, ProofSearch search) {
+    Outcome afterGlance(List<Strategy> table, SmallGroups small, Patience patience, ProofSearch search) {
         Sequent whole = small.sequent();
         Relevance relevance = new Relevance(finite, settings.finite().perCheck() / BRIEF, whole, small.least());
         Sequent premised = whole;
         Stage stage = Stage.FIRST;
-        for (Strategy strategy : strategies(whole, patience.last)) {
+        for (Strategy strategy : strategies(table, whole, patience.last)) {
             if (strategy.stage() == Stage.FIRST) {
                 continue;
             }
@@ -212,8 +212,8 @@ public final class Prover {
     }
 
     /** The strategies for the sequent up to this stage, of the tiers in the settings; another if that leaves none. */
-    List<Strategy> strategies(Sequent sequent, Stage last) {
-        List<Strategy> known = Strategy.TABLE.stream()
+    List<Strategy> strategies(List<Strategy> table, Sequent sequent, Stage last) {
+        List<Strategy> known = table.stream()
                 .filter(strategy -> settings.attempts().stream().anyMatch(it -> it.tier() == strategy.tier()))
                 .toList();
         List<Strategy> chosen = known.stream()
@@ -257,7 +257,7 @@ public final class Prover {
 
     /** Tries a proof only; the outcome is never {@link Outcome.Refuted}. */
     public Outcome proveForAll(Sequent sequent) {
-        return fromAllPremises(sequent, strategies(sequent, Stage.LAST));
+        return fromAllPremises(sequent, strategies(Strategy.TABLE, sequent, Stage.LAST));
     }
 
     /**
@@ -265,7 +265,7 @@ public final class Prover {
      * with any patience. The outcome is never {@link Outcome.Refuted}.
      */
     public Outcome glance(Sequent sequent) {
-        return fromAllPremises(sequent, strategies(sequent, Stage.FIRST));
+        return fromAllPremises(sequent, strategies(Strategy.TABLE, sequent, Stage.FIRST));
     }
 
     private Outcome fromAllPremises(Sequent sequent, List<Strategy> strategies) {
@@ -342,8 +342,8 @@ public final class Prover {
         List<Part> parts = new ArrayList<>();
         for (Task task : tasks) {
             if (task instanceof Leaf leaf) {
-                parts.add(new Part.Script(
-                        guided.script(leaf, settings.attempts().get(0).tier())));
+                parts.add(new Part.Script(guided.script(
+                        leaf, Strategy.preset(settings.attempts().get(0).tier()))));
             } else if (task instanceof Choice choice) {
                 parts.add(new Part.AnyOf(
                         choice.goal(),

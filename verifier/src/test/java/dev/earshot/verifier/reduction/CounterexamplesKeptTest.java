@@ -16,6 +16,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.reduction.encoding.Encoding;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -146,15 +147,15 @@ class CounterexamplesKeptTest {
             return tasks.stream()
                     .anyMatch(task -> task instanceof Leaf leaf
                             ? Stream.of(
-                                            Tier.WHOLE,
-                                            Tier.TRIPLES,
-                                            Tier.RICH,
-                                            Tier.NARROW,
-                                            Tier.QUORUMS,
-                                            Tier.SIDES,
-                                            Tier.SPARSE,
-                                            Tier.SHALLOW)
-                                    .map(tier -> meaning(Clauses.of(leaf, tier), change))
+                                            Encoding.WHOLE,
+                                            Encoding.TRIPLES,
+                                            Encoding.RICH,
+                                            Encoding.NARROW,
+                                            Encoding.QUORUMS,
+                                            Encoding.SIDES,
+                                            Encoding.SPARSE,
+                                            Encoding.SHALLOW)
+                                    .map(encoding -> meaning(Clauses.of(leaf, encoding), change))
                                     .allMatch(
                                             all -> PROVER.satisfiable("clauses", all, n) instanceof SearchResult.Found)
                             : ((Choice) task)

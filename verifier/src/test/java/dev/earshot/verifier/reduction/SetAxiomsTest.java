@@ -18,6 +18,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.reduction.encoding.Encoding;
 import dev.earshot.verifier.reduction.senders.Senders;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -94,9 +95,9 @@ class SetAxiomsTest {
 
     @Test
     void every_axiom_of_all_sets_holds_of_random_sets() {
-        List<Clause> axioms = SetAxioms.ofAllSets(Tier.RICH);
+        List<Clause> axioms = SetAxioms.ofAllSets(Encoding.RICH);
 
-        axioms.addAll(SetAxioms.ofAllSets(Tier.TRIPLES));
+        axioms.addAll(SetAxioms.ofAllSets(Encoding.TRIPLES));
         assertThat(axioms.stream().map(Clause::origin).distinct()).hasSize(16);
         for (long seed = 0; seed < 100; seed++) {
             Structure structure = random(seed);
@@ -110,10 +111,10 @@ class SetAxiomsTest {
 
     @Test
     void the_tiers_that_go_by_senders_have_no_other_axioms_of_all_sets() {
-        Stream<String> known =
-                SetAxioms.ofAllSets(Tier.LEAN).stream().map(it -> it.formula().toString());
+        Stream<String> known = SetAxioms.ofAllSets(Encoding.LEAN).stream()
+                .map(it -> it.formula().toString());
 
-        assertThat(Stream.of(Tier.SENDERS, Tier.NARROW).flatMap(tier -> SetAxioms.ofAllSets(tier).stream()))
+        assertThat(Stream.of(Encoding.SENDERS, Encoding.NARROW).flatMap(tier -> SetAxioms.ofAllSets(tier).stream()))
                 .extracting(it -> it.formula().toString())
                 .isSubsetOf(known.toList());
     }
@@ -128,8 +129,8 @@ class SetAxiomsTest {
         Term unaltered = Terms.forAll(List.of(p, q), Terms.eq(apply(SAID, p, q), apply(X, q)));
         Term fewLie = Terms.le(Terms.count(q, Terms.and(apply(FLAG, q), apply(HO, q, q))), Terms.integer(1));
         Term manyAreHeard = Terms.le(Terms.integer(2), Terms.count(q, apply(HO, q, q)));
-        Sets sets =
-                new Sets(Tier.NARROW, new Senders(List.of(unaltered, fewLie, manyAreHeard), UnaryOperator.identity()));
+        Sets sets = new Sets(
+                Encoding.NARROW, new Senders(List.of(unaltered, fewLie, manyAreHeard), UnaryOperator.identity()));
         counts().forEach(sets::withoutCounts);
         sets.withoutCounts(Terms.count(q, Terms.and(apply(HO, p, q), Terms.eq(apply(SAID, p, q), apply(X, p)))));
         sets.withoutCounts(Terms.count(q, Terms.eq(apply(X_AFTER, q), apply(X, p))));
@@ -208,7 +209,7 @@ class SetAxiomsTest {
 
     @Test
     void what_is_said_of_the_sets_of_counts_holds() {
-        Sets sets = new Sets(Tier.LEAN, Senders.unaltered());
+        Sets sets = new Sets(Encoding.LEAN, Senders.unaltered());
         for (Term count : counts()) {
             sets.withoutCounts(count);
         }
@@ -253,7 +254,7 @@ class SetAxiomsTest {
 
     /** What is said of members where a size is compared with a small number, with other numbers in it if asked for. */
     private static List<Term> few(int off) {
-        Sets sets = new Sets(Tier.LEAN, Senders.unaltered());
+        Sets sets = new Sets(Encoding.LEAN, Senders.unaltered());
         Var p = Var.fresh("p", Sort.PID);
         Var q = Var.fresh("q", Sort.PID);
         Term alike = Terms.count(q, Terms.eq(apply(X, q), apply(X, p)));
@@ -301,7 +302,7 @@ class SetAxiomsTest {
 
     @Test
     void counts_that_differ_in_parameters_share_a_set() {
-        Sets sets = new Sets(Tier.LEAN, Senders.unaltered());
+        Sets sets = new Sets(Encoding.LEAN, Senders.unaltered());
         Var q = Var.fresh("q", Sort.PID);
         Var r = Var.fresh("r", Sort.PID);
         Var p = Var.fresh("p", Sort.PID);

@@ -17,6 +17,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.smt.strategy.Form;
 import dev.earshot.verifier.smt.strategy.Strategy;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ class ByPositionsTest {
 
     private boolean proves(Sequent sequent) {
         Strategy strategy = Strategy.TABLE.stream()
-                .filter(it -> it.isByPositions() && it.tier() == Tier.WHOLE)
+                .filter(it -> it.form() == Form.BY_POSITIONS && it.tier() == Tier.WHOLE)
                 .findFirst()
                 .orElseThrow();
         return new ProofSearch(Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {})

@@ -22,7 +22,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Clauses;
 import dev.earshot.verifier.reduction.Leaf;
-import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.reduction.encoding.Encoding;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.script.Script;
 import dev.earshot.verifier.smt.toys.Toy;
@@ -83,7 +83,7 @@ class CertificateTest {
         return IntStream.range(0, scripts.size())
                 .mapToObj(i -> {
                     Certificate.Step step = certificate.steps().get(i);
-                    return new Exported(Clauses.of(step.leaf(), step.guidance().tier()), scripts.get(i));
+                    return new Exported(Clauses.of(step.leaf(), step.guidance().encoding()), scripts.get(i));
                 })
                 .toList();
     }
@@ -98,7 +98,7 @@ class CertificateTest {
         Sequent sequent =
                 new Sequent("claimed", List.of(new Labelled("given", hypothesis)), new Labelled("goal", goal));
         return new Certificate(List.of(
-                new Certificate.Step(new Leaf(List.of(), sequent), new Guidance(Tier.LEAN, 0, false), 100_000)));
+                new Certificate.Step(new Leaf(List.of(), sequent), new Guidance(Encoding.LEAN, 0, false), 100_000)));
     }
 
     private static Term above(int bound, Term process) {

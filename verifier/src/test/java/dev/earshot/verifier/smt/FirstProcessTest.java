@@ -16,6 +16,7 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.smt.strategy.Form;
 import dev.earshot.verifier.smt.strategy.Strategy;
 import java.util.List;
 import java.util.stream.Stream;
@@ -78,7 +79,7 @@ class FirstProcessTest {
 
     private boolean proves(Sequent sequent) {
         Strategy strategy = Strategy.TABLE.stream()
-                .filter(Strategy::isByPositions)
+                .filter(it -> it.form() == Form.BY_POSITIONS)
                 .findFirst()
                 .orElseThrow();
         return new ProofSearch(Settings.USUAL, new GuidedSolver(z3), new FiniteSolver(z3), units -> {})

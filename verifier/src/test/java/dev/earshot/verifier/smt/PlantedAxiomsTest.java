@@ -38,9 +38,11 @@ import dev.earshot.verifier.reduction.Clauses;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.derivation.Trail;
+import dev.earshot.verifier.reduction.encoding.Encoding;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.script.Derivation;
 import dev.earshot.verifier.smt.script.Script;
+import dev.earshot.verifier.smt.strategy.Strategy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -114,7 +116,11 @@ class PlantedAxiomsTest {
     private List<String> rejected(Leaf leaf, Tier tier, UnaryOperator<Clause> fault) {
         Trail trail = new Trail();
         return rejected(Derivation.of(
-                leaf, trail, Clauses.of(leaf, tier, trail).stream().map(fault).toList()));
+                leaf,
+                trail,
+                Clauses.of(leaf, Strategy.preset(tier), trail).stream()
+                        .map(fault)
+                        .toList()));
     }
 
     private static Clause with(Clause clause, Term matrix) {
@@ -155,7 +161,7 @@ class PlantedAxiomsTest {
     private static Evidence ofEvenSplit(UnaryOperator<Clause> fault) {
         Leaf leaf = leaf(or(lt(n(), integer(40)), lt(mul(2, YES), n()), lt(mul(2, count(Q, not(apply(A, Q)))), n())));
         Certificate claimed =
-                new Certificate(List.of(new Certificate.Step(leaf, new Guidance(Tier.WHOLE, 0, false), 1_000_000)));
+                new Certificate(List.of(new Certificate.Step(leaf, new Guidance(Encoding.WHOLE, 0, false), 1_000_000)));
         return Evidence.of(new Prover(Settings.USUAL), claimed, fault);
     }
 
@@ -191,7 +197,7 @@ class PlantedAxiomsTest {
     @Test
     void the_notes_cannot_add_a_premise() {
         Trail trail = new Trail();
-        List<Clause> clauses = Clauses.of(leaf(lt(F, n()), lt(F, integer(1))), Tier.WHOLE, trail);
+        List<Clause> clauses = Clauses.of(leaf(lt(F, n()), lt(F, integer(1))), Encoding.WHOLE, trail);
 
         assertThat(Derivation.of(leaf(lt(F, n())), trail, clauses))
                 .contains(new Derivation.Refused("given", "a formula is assumed that is no premise"));
@@ -227,7 +233,7 @@ class PlantedAxiomsTest {
         }
         Leaf leaf = leaf(lt(F, n()), forAll(P, large));
 
-        assertThat(Clauses.of(leaf, Tier.WHOLE)).map(Clause::origin).contains("definition of piece1");
+        assertThat(Clauses.of(leaf, Encoding.WHOLE)).map(Clause::origin).contains("definition of piece1");
         assertThat(rejected(leaf, Tier.WHOLE, it -> it)).isEmpty();
     }
 
@@ -239,7 +245,7 @@ class PlantedAxiomsTest {
         List<String> survivors = new ArrayList<>();
         for (Tier tier : Tier.values()) {
             Trail trail = new Trail();
-            for (Clause clause : Clauses.of(VARIED, tier, trail)) {
+            for (Clause clause : Clauses.of(VARIED, Strategy.preset(tier), trail)) {
                 origins.add(clause.origin());
                 for (Term fault : clause.matrix() instanceof Apply ? faults(clause.matrix()) : List.<Term>of()) {
                     if (planted.add(fault.toString())

@@ -13,6 +13,7 @@ import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
 import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.reduction.encoding.Encoding;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.strategy.Strategy;
 import java.util.List;
@@ -80,17 +81,17 @@ class ThresholdsTest {
     }
 
     private boolean provesWithFalse(String axiom, Sequent sequent) {
-        return Splitting.tasks(Splitting.prepared(new Flattening(sequent).plain(), Tier.QUORUMS)).stream()
+        return Splitting.tasks(Splitting.prepared(new Flattening(sequent).plain(), Encoding.QUORUMS)).stream()
                 .allMatch(task -> task instanceof Leaf leaf && provesWithFalse(axiom, leaf));
     }
 
     private boolean provesWithFalse(String axiom, Leaf leaf) {
-        List<Clause> clauses = Clauses.of(leaf, Tier.QUORUMS).stream()
+        List<Clause> clauses = Clauses.of(leaf, Encoding.QUORUMS).stream()
                 .map(it -> it.origin().equals(axiom)
                         ? new Clause(axiom, it.variables(), allHonest(it.matrix()), it.patterns())
                         : it)
                 .toList();
-        return guided.instances(clauses, new Guidance(Tier.QUORUMS, 0, false), UNITS)
+        return guided.instances(clauses, new Guidance(Encoding.QUORUMS, 0, false), UNITS)
                 .isPresent();
     }
 

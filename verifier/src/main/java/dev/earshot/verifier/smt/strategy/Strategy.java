@@ -13,104 +13,94 @@ import static dev.earshot.verifier.reduction.Tier.TRIPLES;
 import static dev.earshot.verifier.reduction.Tier.WHOLE;
 
 import dev.earshot.specs.api.Internal;
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Binder;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Operator;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.reduction.Splitting;
 import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.reduction.encoding.Encoding;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * One way to search for a proof. No strategy can prove what is false, so the table decides only what is found, and how
  * soon.
  *
- * @param tier which axioms are instantiated; the settings give each tier its budget and seed
- * @param isByPositions whether the first process and neighbours are known by their positions only
+ * @param tier whose budget and seed it takes from the settings
  * @hidden
  */
 @Internal
-public record Strategy(Stage stage, Tier tier, Premises premises, Cases cases, boolean isByPositions) {
+public record Strategy(
+        Stage stage, Tier tier, Encoding encoding, Premises premises, Cases cases, Form form, Scope scope) {
     /** The right strategy is usually quick and a wrong one takes all its budget, so all are first tried briefly. */
     public static final List<Strategy> TABLE = List.of(
             new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.BY_SOLVER),
             new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.SPLIT),
-            new Strategy(Stage.SHORT, QUORUMS, Premises.ALL, Cases.SPLIT),
-            new Strategy(Stage.SHORT, SPARSE, Premises.ALL, Cases.UNGUESSED),
+            new Strategy(Stage.SHORT, QUORUMS, Premises.ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
+            new Strategy(Stage.SHORT, SPARSE, Premises.ALL, Cases.UNGUESSED).onlyFor(Scope.NESTED_COUNTS),
             new Strategy(Stage.SHORT, LEAN, Premises.ALL, Cases.SPLIT),
-            new Strategy(Stage.SHORT, NARROW, Premises.NEEDED, Cases.SPLIT),
-            new Strategy(Stage.SHORT, SENDERS, Premises.NEEDED, Cases.SPLIT),
+            new Strategy(Stage.SHORT, NARROW, Premises.NEEDED, Cases.SPLIT).onlyFor(Scope.COUNTS),
+            new Strategy(Stage.SHORT, SENDERS, Premises.NEEDED, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, WHOLE, Premises.NEEDED, Cases.SPLIT),
             new Strategy(Stage.SHORT, LEAN, Premises.NEEDED, Cases.SPLIT),
-            new Strategy(Stage.SHORT, TRIPLES, Premises.NEEDED, Cases.SPLIT),
+            new Strategy(Stage.SHORT, TRIPLES, Premises.NEEDED, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, EAGER, Premises.NEEDED, Cases.SPLIT),
-            new Strategy(Stage.SHORT, SENDERS, Premises.ALL, Cases.SPLIT),
+            new Strategy(Stage.SHORT, SENDERS, Premises.ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, SIDES, Premises.ALL, Cases.SPLIT),
-            new Strategy(Stage.LONG, SHALLOW, Premises.ALL, Cases.SPLIT, true),
-            new Strategy(Stage.LONG, WHOLE, Premises.ALL, Cases.SPLIT, true),
-            new Strategy(Stage.LONG, NARROW, Premises.NEEDED_OR_ALL, Cases.SPLIT),
-            new Strategy(Stage.LONG, SENDERS, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, SHALLOW, Premises.ALL, Cases.SPLIT)
+                    .in(Form.BY_POSITIONS)
+                    .onlyFor(Scope.NEIGHBOURS),
+            new Strategy(Stage.LONG, WHOLE, Premises.ALL, Cases.SPLIT)
+                    .in(Form.BY_POSITIONS)
+                    .onlyFor(Scope.NEIGHBOURS),
+            new Strategy(Stage.LONG, NARROW, Premises.NEEDED_OR_ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
+            new Strategy(Stage.LONG, SENDERS, Premises.NEEDED_OR_ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.LONG, LEAN, Premises.NEEDED_OR_ALL, Cases.SPLIT),
             new Strategy(Stage.LONG, WHOLE, Premises.NEEDED_OR_ALL, Cases.SPLIT),
-            new Strategy(Stage.LONG, TRIPLES, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, TRIPLES, Premises.NEEDED_OR_ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.LONG, EAGER, Premises.NEEDED_OR_ALL, Cases.SPLIT),
-            new Strategy(Stage.LONG, QUORUMS, Premises.NEEDED_OR_ALL, Cases.SPLIT),
-            new Strategy(Stage.LONG, SIDES, Premises.NEEDED_OR_ALL, Cases.SPLIT),
+            new Strategy(Stage.LONG, QUORUMS, Premises.NEEDED_OR_ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
+            new Strategy(Stage.LONG, SIDES, Premises.NEEDED_OR_ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.LAST, RICH, Premises.NEEDED_OR_ALL, Cases.SPLIT));
 
-    /** One that takes processes as the sequent names them. */
+    /** One with the tier's preset, for any sequent as it is. */
     public Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
-        this(stage, tier, premises, cases, false);
+        this(stage, tier, preset(tier), premises, cases, Form.PLAIN, Scope.ANY);
+    }
+
+    /** The encoding that the tier names. */
+    public static Encoding preset(Tier tier) {
+        return switch (tier) {
+            case LEAN -> Encoding.LEAN;
+            case WHOLE -> Encoding.WHOLE;
+            case TRIPLES -> Encoding.TRIPLES;
+            case EAGER -> Encoding.EAGER;
+            case RICH -> Encoding.RICH;
+            case SENDERS -> Encoding.SENDERS;
+            case NARROW -> Encoding.NARROW;
+            case QUORUMS -> Encoding.QUORUMS;
+            case SIDES -> Encoding.SIDES;
+            case SPARSE -> Encoding.SPARSE;
+            case SHALLOW -> Encoding.SHALLOW;
+        };
+    }
+
+    private Strategy in(Form other) {
+        return new Strategy(stage, tier, encoding, premises, cases, other, scope);
+    }
+
+    private Strategy onlyFor(Scope other) {
+        return new Strategy(stage, tier, encoding, premises, cases, form, other);
     }
 
     /** Whether it adds anything to the others for this sequent. */
     public boolean appliesTo(Sequent sequent) {
-        if (isByPositions) {
-            return !Splitting.byPositions(sequent).equals(sequent);
-        }
-        return tier == SPARSE
-                ? hasCount(sequent, Strategy::isOfCountsOrRanks)
-                : !isForCounts() || hasCount(sequent, any -> true);
+        return scope.includes(sequent);
     }
 
-    private boolean isForCounts() {
-        // its short attempt also knows that somebody stands behind the first f
-        return tier == SIDES
-                ? stage != Stage.SHORT
-                : stage != Stage.FIRST && (tier == NARROW || tier == SENDERS || tier == TRIPLES || tier == QUORUMS);
-    }
-
-    private static boolean hasCount(Sequent sequent, Predicate<Term> withCondition) {
-        return Stream.concat(sequent.hypotheses().stream(), Stream.of(sequent.goal()))
-                .anyMatch(it -> Rewriting.contains(
-                        it.formula(), part -> isCount(part) && withCondition.test(((Bind) part).body())));
-    }
-
-    private static boolean isCount(Term term) {
-        return term instanceof Bind bind && bind.is(Binder.COUNT);
-    }
-
-    /** Whether the condition counts again, or orders by the result of a mailbox operation such as the k-th smallest. */
-    private static boolean isOfCountsOrRanks(Term condition) {
-        return Rewriting.contains(
-                condition,
-                part -> isCount(part)
-                        || (part instanceof Apply order
-                                && order.is(Operator.LT)
-                                && order.arguments().stream().anyMatch(Strategy::isResult)));
-    }
-
-    private static boolean isResult(Term term) {
-        return term instanceof Apply apply
-                && apply.symbol() instanceof Function function
-                && function.role() == Role.OPERATOR;
+    @Override
+    public String toString() {
+        return Stream.of(stage, tier, premises, cases, form, scope)
+                .map(Object::toString)
+                .collect(Collectors.joining(" "));
     }
 
     /**

@@ -12,7 +12,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Splitting;
-import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.reduction.encoding.Encoding;
 import java.util.List;
 import java.util.function.BinaryOperator;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class PicksTest {
         Var r = Var.fresh("r", Sort.PID);
         Sequent sequent = asking(Terms.forAll(r, picks(r, PicksTest::flagged)));
 
-        assertThat(Splitting.prepared(sequent, Tier.QUORUMS))
+        assertThat(Splitting.prepared(sequent, Encoding.QUORUMS))
                 .isEqualTo(sequent.withGoal("goal", Terms.forAll(p, flagged(p, apply(ANY, p)))));
     }
 
@@ -60,7 +60,7 @@ class PicksTest {
                 Terms.exists(r, picks(r, PicksTest::flagged)));
 
         assertThat(others.stream().map(this::asking))
-                .allSatisfy(sequent ->
-                        assertThat(Splitting.prepared(sequent, Tier.QUORUMS)).isEqualTo(sequent));
+                .allSatisfy(sequent -> assertThat(Splitting.prepared(sequent, Encoding.QUORUMS))
+                        .isEqualTo(sequent));
     }
 }

@@ -1,0 +1,20 @@
+package dev.earshot.verifier.smt.strategy;
+
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.reduction.Splitting;
+
+/** How a strategy rewrites a sequent before it is split. */
+public enum Form {
+    /** Not at all. */
+    PLAIN,
+    /** The first process and neighbours are known by their positions only. */
+    BY_POSITIONS;
+
+    /** A sequent that is valid only if the given one is. */
+    public Sequent of(Sequent plain) {
+        return switch (this) {
+            case PLAIN -> plain;
+            case BY_POSITIONS -> Splitting.byPositions(plain);
+        };
+    }
+}
