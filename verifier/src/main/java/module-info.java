@@ -45,4 +45,9 @@ open module dev.earshot.verifier {
             dev.earshot.cli;
     exports dev.earshot.verifier.variation to
             dev.earshot.cli;
+
+    uses dev.earshot.verifier.Backend;
+
+    provides dev.earshot.verifier.Backend with
+            dev.earshot.verifier.pipeline.Pipeline;
 }

@@ -57,7 +57,7 @@ public final class Accounting {
     }
 
     /** The claims of a report on code that cannot be read. */
-    static List<ClaimReport> unread(Protocol<?> protocol, Set<String> asked, Map<String, Trace> refuting) {
+    public static List<ClaimReport> unread(Protocol<?> protocol, Set<String> asked, Map<String, Trace> refuting) {
         Map<String, String> kinds = new HashMap<>();
         Account.of(protocol.spec())
                 .entries()
@@ -77,7 +77,7 @@ public final class Accounting {
     }
 
     /** The claims of a report. One that was asked for and has no verdict is unknown, so every format shows it. */
-    static List<ClaimReport> claims(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts) {
+    public static List<ClaimReport> claims(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts) {
         Account account = Account.of(protocol.spec());
         account.select(asked);
         verdicts.forEach(claim -> record(account, claim));

@@ -24,7 +24,7 @@ public final class Extract {
     private Extract(String className, Reading reading) {
         this.className = className;
         this.refusals = reading.refusals().stream()
-                .map(refusal -> new Refusal(Proofs.place(className, refusal.where()), refusal.toString()))
+                .map(refusal -> new Refusal(Internals.place(className, refusal.where()), refusal.toString()))
                 .toList();
         this.system = reading.system();
         this.obligations = system.map(Obligations::of).orElse(List.of());
@@ -49,7 +49,7 @@ public final class Extract {
     public List<Goal> goals() {
         return obligations.stream()
                 .map(obligation ->
-                        new Goal(obligation.name(), obligation.claim(), Proofs.place(className, obligation.where())))
+                        new Goal(obligation.name(), obligation.claim(), Internals.place(className, obligation.where())))
                 .toList();
     }
 

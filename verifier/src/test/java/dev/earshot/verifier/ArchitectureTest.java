@@ -155,4 +155,12 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("dev.earshot.verifier.bytecode..");
+
+    @ArchTest
+    static final ArchRule the_api_neither_searches_runs_nor_orders_tasks = noClasses()
+            .that()
+            .resideInAPackage("dev.earshot.verifier")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("..verifier.pipeline", "..verifier.runs", "..verifier.explore..", "..verifier.advice");
 }

@@ -14,7 +14,6 @@ import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,15 +109,5 @@ class ClaimBudgetTest {
 
         assertThat(prover.prove(prover.searched(List.of(sequent), 1).get(0), Prover.Patience.GLANCE))
                 .isInstanceOf(Outcome.Refuted.class);
-    }
-
-    @Test
-    void a_claim_holds_only_where_all_its_open_obligations_do() {
-        Verdict many = new Verdict.Unknown("", Optional.of(new Verdict.Held(1, 7, -1, 3, List.of(), 3)), "");
-        Verdict few = new Verdict.Unknown("", Optional.of(new Verdict.Held(1, 4, -1, 9, List.of(), 3)), "");
-        Verdict none = new Verdict.Unknown("", Optional.empty(), "");
-
-        assertThat(Conclusions.worse(many, few).strength()).isEqualTo("UNKNOWN, holds for n=2..4 with integers -1..3");
-        assertThat(Conclusions.worse(many, none).strength()).isEqualTo("UNKNOWN");
     }
 }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Searches random runs that break claims, in larger groups and with more rounds than the explorer and the solver cover.
- * The result depends on the protocol, the claims, the stage and the suspect group alone.
+ * The result depends on the protocol, the claims, the stage and the aim alone.
  *
  * @param <P> the processes
  * @hidden
@@ -79,6 +79,16 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         Stage(long effort) {
             this.effort = effort;
         }
+
+        /** Its budget. */
+        public long effort() {
+            return effort;
+        }
+
+        /** The thorough stage if the budget affords it. */
+        public static Stage within(long effort) {
+            return effort >= THOROUGH.effort ? THOROUGH : BRIEF;
+        }
     }
 
     /**
@@ -90,17 +100,27 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
      */
     public record Result(Map<String, Trace> runs, String searched) {}
 
+    /**
+     * Where to look.
+     *
+     * @param fewest processes
+     * @param longest the most rounds
+     * @param suspect the group that gets about half of the effort
+     * @param minor the claims whose runs do not shorten the search
+     * @hidden
+     */
+    public record Aim(int fewest, int most, int longest, OptionalInt suspect, Set<String> minor) {
+        private static final Aim ANYWHERE = new Aim(1, LARGEST_LEAST, Integer.MAX_VALUE, OptionalInt.empty(), Set.of());
+    }
+
     private record Group(int n, Map<String, Integer> parameters) {}
 
     private final Stage stage;
-    private final OptionalInt suspect;
+    private final Aim aim;
     private final BooleanSupplier cancelled;
     private final SplittableRandom random;
     private final ParameterEdges<P> parameters;
     private final Set<String> claims = new HashSet<>();
-    /** The claims whose runs do not shorten the search. */
-    private final Set<String> minor = new HashSet<>();
-
     private final Map<String, Trace> found = new LinkedHashMap<>();
     private final Map<Group, Optional<GuidedRuns<P>>> groups = new HashMap<>();
     /** By group size, the effort that it may still spend; a long run leaves a debt. */
@@ -109,10 +129,9 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private final IntSummaryStatistics sampled = new IntSummaryStatistics();
     private int longest;
 
-    private SampledRuns(
-            Protocol<P> protocol, Set<String> claims, Stage stage, OptionalInt suspect, BooleanSupplier cancelled) {
+    private SampledRuns(Protocol<P> protocol, Set<String> claims, Stage stage, Aim aim, BooleanSupplier cancelled) {
         this.stage = stage;
-        this.suspect = suspect;
+        this.aim = aim;
         this.cancelled = cancelled;
         this.random = new SplittableRandom(stage.ordinal());
         this.parameters = new ParameterEdges<>(protocol, random);
@@ -126,33 +145,13 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
      */
     public static <P extends RoundProcess<?, ?>> Result search(
             Protocol<P> protocol, Set<String> claims, Stage stage, BooleanSupplier cancelled) {
-        return search(protocol, claims, stage, OptionalInt.empty(), cancelled);
+        return search(protocol, claims, stage, Aim.ANYWHERE, cancelled);
     }
 
-    /**
-     * The same, with about half of the effort in one group.
-     *
-     * @param suspect the fewest processes in a counterexample to induction, if there is one
-     */
+    /** The same with an aim. */
     public static <P extends RoundProcess<?, ?>> Result search(
-            Protocol<P> protocol, Set<String> claims, Stage stage, OptionalInt suspect, BooleanSupplier cancelled) {
-        return new SampledRuns<>(protocol, claims, stage, suspect, cancelled).result(protocol);
-    }
-
-    /**
-     * A thorough search where an invariant is refuted already.
-     *
-     * @param helpers the claims that may fail with it; the search for the others goes on undiminished
-     */
-    public static <P extends RoundProcess<?, ?>> Result behind(
-            Protocol<P> protocol,
-            Set<String> claims,
-            Set<String> helpers,
-            OptionalInt suspect,
-            BooleanSupplier cancelled) {
-        SampledRuns<P> search = new SampledRuns<>(protocol, claims, Stage.THOROUGH, suspect, cancelled);
-        search.minor.addAll(helpers);
-        return search.result(protocol);
+            Protocol<P> protocol, Set<String> claims, Stage stage, Aim aim, BooleanSupplier cancelled) {
+        return new SampledRuns<>(protocol, claims, stage, aim, cancelled).result(protocol);
     }
 
     private Result result(Protocol<P> protocol) {
@@ -180,7 +179,9 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     /** Lies are listed for each group, which takes long in large ones. */
     private List<Integer> sizes(boolean altered) {
         List<Integer> sizes = new ArrayList<>();
-        for (int n = 1; n <= (sizes.isEmpty() && !altered ? LARGEST_LEAST : LARGEST); n++) {
+        for (int n = aim.fewest();
+                n <= Math.min(aim.most(), sizes.isEmpty() && !altered ? LARGEST_LEAST : LARGEST);
+                n++) {
             boolean further = stage == Stage.THOROUGH && !altered;
             if ((n <= LARGEST_USUAL || sizes.size() < LEAST_GROUPS || further) && parameters.allows(n)) {
                 sizes.add(n);
@@ -192,7 +193,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     /** A round costs more in a larger group; three processes suffice for most faults that take many phases. */
     private int weight(int n) {
         // two processes have few runs, which the explorer covers
-        if (suspect.isPresent() && n == Math.max(3, suspect.getAsInt())) {
+        if (aim.suspect().isPresent() && n == Math.max(3, aim.suspect().getAsInt())) {
             return SUSPECT;
         }
         return n == 1 || n > LARGEST_USUAL ? 1 : n == 3 ? 16 : n == 2 ? 3 : 3 + n / 2;
@@ -220,7 +221,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
 
     private long broken() {
         return found.entrySet().stream()
-                .filter(it -> !minor.contains(it.getKey())
+                .filter(it -> !aim.minor().contains(it.getKey())
                         && it.getValue().violation().isPresent())
                 .count();
     }
@@ -249,7 +250,12 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         int phases = Math.max(PHASES, (n + 2) / instance.rounds().size() + 1);
         boolean isLong = n <= SMALL && random.nextInt(n == 1 ? 16 : 256) == 0;
         Optional<GuidedRuns.Hit> hit = runs.get()
-                .run(open(n), isLong ? LONGEST : phases * instance.rounds().size(), isLong || random.nextInt(16) == 0);
+                .run(
+                        open(n),
+                        Math.min(
+                                aim.longest(),
+                                isLong ? LONGEST : phases * instance.rounds().size()),
+                        isLong || random.nextInt(16) == 0);
         sampled.accept(n);
         longest = Math.max(longest, runs.get().longest());
         hit.ifPresent(it -> executed(instance, it).ifPresent(trace -> found.put(it.claim(), trace)));

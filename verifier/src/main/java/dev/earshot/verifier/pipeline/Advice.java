@@ -1,9 +1,12 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Instances;
+import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.advice.Adviser;
 import dev.earshot.verifier.advice.Finding;
 import dev.earshot.verifier.counterexample.SmallNumbers;
@@ -182,7 +185,7 @@ final class Advice {
 
         /** An unknown claim has the reason of one obligation, and the bounds of all. */
         private static boolean isCause(Verdict own, Verdict ofClaim) {
-            return own instanceof Verdict.Unknown one && ofClaim instanceof Verdict.Unknown all
+            return (own instanceof Verdict.Unknown one && ofClaim instanceof Verdict.Unknown all)
                     ? one.why().equals(all.why()) && one.leaf().equals(all.leaf())
                     : own.equals(ofClaim);
         }

@@ -1,7 +1,10 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.classes.ReachableCode;
 import dev.earshot.verifier.obligation.Obligation;
@@ -24,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.ToIntFunction;
-import org.jspecify.annotations.NullMarked;
 
 /**
  * The tasks of translation validation: one for each round, one for each statement of the specification, and the
@@ -32,7 +34,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param <P> the processes
  */
-@NullMarked
 final class Translation<P extends RoundProcess<?, ?>> {
     /** The solver's effort for the branches of a round, for each of its random cases. */
     private static final long ROUND_EFFORT = 30_000;
@@ -154,7 +155,7 @@ final class Translation<P extends RoundProcess<?, ?>> {
                 sum(all, Reached::nowhere),
                 missed,
                 all.stream().mapToLong(each -> each.reached().outOfRange()).sum());
-        notes.addAll(validation.notes());
+        notes.addAll(Internals.notes(validation));
         return new Compared(validation, notes);
     }
 
@@ -190,7 +191,12 @@ final class Translation<P extends RoundProcess<?, ?>> {
                     part.round().isPresent() ? code.ofRound(part.round().getAsInt()) : code.ofStatement(part.name());
             this.entry = results.of(
                     Reached.class,
-                    () -> List.of(executed, part.formulas(), cases(), options.validationSeed(), options.searching()));
+                    () -> List.of(
+                            executed,
+                            part.formulas(),
+                            cases(),
+                            options.validationSeed(),
+                            Internals.searching(options)));
             this.stored = entry.find();
         }
 
@@ -212,7 +218,7 @@ final class Translation<P extends RoundProcess<?, ?>> {
         /** Adds the cases for branches that the random ones did not take. */
         Validated finish() {
             Reached reached = stored.orElseGet(() -> {
-                Prover searcher = scheduler.prover(options.searching());
+                Prover searcher = scheduler.prover(Internals.searching(options));
                 long effort = cases() * (part.round().isPresent() ? ROUND_EFFORT : STATEMENT_EFFORT);
                 return entry.keep(new BranchCases(searcher, read, validator(), effort).run());
             });

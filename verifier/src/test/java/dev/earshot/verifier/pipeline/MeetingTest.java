@@ -1,4 +1,4 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -11,8 +11,13 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Disagreement;
+import dev.earshot.verifier.Instances;
+import dev.earshot.verifier.Place;
+import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.report.Samples;
 import dev.earshot.verifier.session.Scheduler;

@@ -1,6 +1,7 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.runs;
 
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.transition.StatedClaim;
 import java.util.Map;
@@ -47,7 +48,7 @@ final class Floor {
     /** Whether the claim may be false on runs if the obligation fails. */
     private static boolean carries(Obligation obligation, StatedClaim claim) {
         boolean own = obligation.kind() == Obligation.Kind.FOLLOWS || obligation.kind() == Obligation.Kind.STEP;
-        return obligation.isFoundation() || own && obligation.claim().equals(claim.name());
+        return obligation.isFoundation() || (own && obligation.claim().equals(claim.name()));
     }
 
     private static int of(Verdict verdict) {

@@ -1,10 +1,12 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
-import dev.earshot.verifier.Proofs.Decision;
+import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
@@ -13,6 +15,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.obligation.Scopes;
+import dev.earshot.verifier.pipeline.Proofs.Decision;
 import dev.earshot.verifier.scope.VerdictScope;
 import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -23,6 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -109,9 +113,9 @@ final class Conclusions {
                 decided.keySet().stream()
                         .filter(each -> !standsAlone)
                         .filter(each -> each.isFoundation()
-                                || each.kind() == Obligation.Kind.POSSIBLE
+                                || (each.kind() == Obligation.Kind.POSSIBLE
                                         && system.assumptions().stream()
-                                                .anyMatch(it -> it.name().equals(each.claim())))
+                                                .anyMatch(it -> it.name().equals(each.claim()))))
                         .toList());
     }
 
@@ -121,7 +125,7 @@ final class Conclusions {
         return (claim.equals(Obligations.DEFINEDNESS) || !support.own().isEmpty())
                 && support.all()
                         .allMatch(each -> each.kind() == Obligation.Kind.POSSIBLE
-                                || decided.get(each).isProved());
+                                || decision(each).isProved());
     }
 
     /** The claims of those obligations that are known to be false, or for which all was tried. */
@@ -135,7 +139,7 @@ final class Conclusions {
 
     /** Whether it is known to be false, or all was tried to prove it. */
     private boolean isFailed(Obligation obligation) {
-        Decision decision = decided.get(obligation);
+        Decision decision = decision(obligation);
         return !decision.isProved() && !decision.isPassedOver();
     }
 
@@ -209,7 +213,7 @@ final class Conclusions {
         system.claims().forEach(claim -> claims.add(report(claim, claim.isLemma() ? Kind.LEMMA : kind(claim.kind()))));
         for (GoodRounds chain : system.terminations()) {
             VerdictScope scope = scopes.ofTermination(chain, sequents(chain.name()));
-            claims.add(report(chain.name(), Kind.TERMINATION, Proofs.place(className, chain.where()), scope));
+            claims.add(report(chain.name(), Kind.TERMINATION, Internals.place(className, chain.where()), scope));
         }
         return claims;
     }
@@ -217,7 +221,7 @@ final class Conclusions {
     private ClaimReport report(StatedClaim claim, Kind kind) {
         List<Sequent> own = sequents(claim.name());
         VerdictScope scope = kind == Kind.ASSUMPTION ? scopes.ofAssumption(own) : scopes.ofRuns(own);
-        return report(claim.name(), kind, Proofs.place(className, claim.where()), scope);
+        return report(claim.name(), kind, Internals.place(className, claim.where()), scope);
     }
 
     private static Kind kind(StatedClaim.Kind kind) {
@@ -235,8 +239,7 @@ final class Conclusions {
         return decided.keySet().stream()
                 .filter(obligation -> obligation.claim().equals(claim))
                 .flatMap(obligation ->
-                        decided
-                                .get(obligation)
+                        decision(obligation)
                                 .shown()
                                 .or(() -> obligation.alternatives().stream().findFirst())
                                 .stream())
@@ -295,7 +298,7 @@ final class Conclusions {
                 .filter(this::isFailed)
                 // the reason of an obligation without a proof comes first
                 .sorted(Comparator.comparing(this::hasProof))
-                .map(obligation -> decided.get(obligation).report().verdict())
+                .map(obligation -> decision(obligation).report().verdict())
                 .reduce(Conclusions::worse);
         boolean lacksOthers = failed.filter(Verdict.Unknown.class::isInstance).isPresent()
                 && support.own().stream().allMatch(this::hasProof)
@@ -312,7 +315,7 @@ final class Conclusions {
         if (!unproved.isEmpty()) {
             return new Verdict.Given(unproved, unproved.stream().anyMatch(this::isBroken));
         }
-        if (!support.all().allMatch(each -> decided.get(each).isProved())) {
+        if (!support.all().allMatch(each -> decision(each).isProved())) {
             throw new AssertionError("an obligation that \"" + name + "\" rests on was passed over without a reason");
         }
         return unreached.contains(name)
@@ -323,7 +326,7 @@ final class Conclusions {
 
     /** Whether it is valid, even if its premises are not known to be satisfiable. */
     private boolean hasProof(Obligation obligation) {
-        return decided.get(obligation).shown().isPresent();
+        return decision(obligation).shown().isPresent();
     }
 
     private boolean isBroken(String claim) {
@@ -349,7 +352,10 @@ final class Conclusions {
     static Verdict worse(Verdict first, Verdict second) {
         if (first instanceof Verdict.Unknown one && second instanceof Verdict.Unknown other) {
             return new Verdict.Unknown(
-                    one.why(), one.held().flatMap(held -> other.held().map(held::meet)), one.leaf(), one.hint());
+                    one.why(),
+                    one.held().flatMap(held -> other.held().map(it -> Internals.meet(held, it))),
+                    one.leaf(),
+                    one.hint());
         }
         return rank(first) <= rank(second) ? first : second;
     }
@@ -362,5 +368,9 @@ final class Conclusions {
             return 1;
         }
         return verdict instanceof Verdict.NotInductive ? 2 : 3;
+    }
+
+    private Decision decision(Obligation obligation) {
+        return Objects.requireNonNull(decided.get(obligation));
     }
 }

@@ -1,10 +1,15 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.AskedTest.Sinking;
+import dev.earshot.verifier.Instances;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.ToyBudget;
+import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
@@ -17,6 +22,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.pipeline.AskedTest.Sinking;
 import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.ProofSearch;

@@ -1,4 +1,4 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.runs;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.RoundProcess;

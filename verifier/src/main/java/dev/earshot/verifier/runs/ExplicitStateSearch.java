@@ -1,10 +1,11 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.runs;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.ClaimResult;
 import dev.earshot.verifier.explore.answer.Counterexample;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * The first phases of runs among few processes, explored on the real code before anything is proved: most mistakes show
@@ -34,7 +36,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param <P> the processes
  */
-final class SmallRuns<P extends RoundProcess<?, ?>> {
+final class ExplicitStateSearch<P extends RoundProcess<?, ?>> implements Engine {
     private static final long MEMORY = 1L << 30;
     private static final int VALUES = 2;
     /** Up to this many processes, inputs that the code computes with are tried with one value more. */
@@ -48,62 +50,73 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
 
     /** The values of the parameters share this many times the budget of one group. */
     private static final int INSTANCES = 3;
-    /** Once a claim is broken, a group gets no more states than this. */
-    private static final long AFTER_FIRST = 10_000;
 
     private final Instances<P> instances;
     private final Optional<Layout> input;
-    private final int rounds;
+    private final Findings findings;
     private final BooleanSupplier cancelled;
-
-    /** By claim and number of processes, the number of rounds up to which all runs are known. */
-    private final Map<Searched, Integer> known = new HashMap<>();
 
     /** By number of processes, how many rounds the last search covered, if its budget ended it. */
     private final Map<Integer, Integer> cut = new TreeMap<>();
 
-    /** Whether a claim was broken; the report then has its cause, and the other claims get less. */
-    private boolean hasBroken;
-
-    private record Searched(String claim, int n) {}
-
     /**
+     * An engine that records in the findings which runs it has excluded.
+     *
      * @param input what processes start with, as it was read
-     * @param rounds how many rounds the runs have at most
      * @param cancelled asked whether to stop soon
      */
-    SmallRuns(Instances<P> instances, Optional<Layout> input, int rounds, BooleanSupplier cancelled) {
+    ExplicitStateSearch(Instances<P> instances, Optional<Layout> input, Findings findings, BooleanSupplier cancelled) {
         this.instances = instances;
         this.input = input;
-        this.rounds = rounds;
+        this.findings = findings;
         this.cancelled = cancelled;
+    }
+
+    @Override
+    public Coverage search(Query query, BiConsumer<String, Trace> found) {
+        Query.Bounds bounds = query.bounds();
+        long states = query.budget().given(findings);
+        switch (query.goal()) {
+            case BREAK -> {
+                breaking(query, found);
+                return new Coverage(0, cut.keySet().stream().mapToInt(n -> n).min(), cuts());
+            }
+            case STALL ->
+                IntStream.rangeClosed(bounds.fewest(), bounds.most())
+                        .boxed()
+                        .flatMap(n -> stalling(query.claim(), n, bounds.longest(), states).stream())
+                        .findFirst()
+                        .ifPresent(run -> found.accept(query.claim(), run));
+            case REACH -> reaching(query.claim(), bounds, states).ifPresent(run -> found.accept(query.claim(), run));
+            case THROW, START, ESCAPE -> throw new IllegalArgumentException("exploration has no goal " + query.goal());
+        }
+        return Coverage.NONE;
     }
 
     /**
      * Looks for a shortest run that breaks each claim, among as few processes as possible. Where a smaller group has
      * more states than may be looked at, nothing is said of the claims that are open there.
      *
-     * @param claims their names
-     * @param from the smallest group
-     * @param to the largest group
-     * @param budget the most states to explore in each group; its values of the parameters share a few times that
      * @param told is given the name of each claim that is broken, with the run, before larger groups are looked at
      */
-    void breaking(Set<String> claims, int from, int to, long budget, BiConsumer<String, Trace> told) {
-        Set<String> open = new LinkedHashSet<>(claims);
-        for (int n = from; n <= to && !open.isEmpty() && !cancelled.getAsBoolean(); n++) {
+    private void breaking(Query query, BiConsumer<String, Trace> told) {
+        Set<String> open = new LinkedHashSet<>(query.claims());
+        int rounds = query.bounds().longest();
+        for (int n = query.bounds().fewest();
+                n <= query.bounds().most() && !open.isEmpty() && !cancelled.getAsBoolean();
+                n++) {
             Set<String> undecided = new LinkedHashSet<>();
             int complete = rounds;
             Map<String, Trace> among = new LinkedHashMap<>();
             ExplorationOptions options = ExplorationOptions.of(n).withValues(VALUES);
             List<Protocol<P>> allowed = instances.among(n);
-            long states = share(hasBroken ? Math.min(budget, AFTER_FIRST) : budget, allowed);
+            long states = share(query.budget().given(findings), allowed);
             for (Protocol<P> protocol : allowed) {
                 Optional<Exploration> explored = explored(protocol, options, open, rounds, states);
                 complete = Math.min(
                         complete,
                         explored.filter(any -> Explorer.triesEveryLie(protocol, options))
-                                .map(this::complete)
+                                .map(it -> complete(it, rounds))
                                 .orElse(-1));
                 if (explored.isEmpty()) {
                     undecided.addAll(open);
@@ -114,8 +127,10 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
                             .forEach(claim -> undecided.add(claim.claim()));
                 }
             }
-            for (String claim : open) {
-                known.merge(new Searched(claim, n), complete, Math::max);
+            if (triesEveryStart(n)) {
+                for (String claim : open) {
+                    findings.exclude(claim, n, complete);
+                }
             }
             if (n <= FEW && !input.map(each -> isCovered(each, FEW)).orElse(true)) {
                 for (Protocol<P> protocol : allowed) {
@@ -133,22 +148,12 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
         }
     }
 
-    /** Notes that a search has broken a claim, so that later searches for the others are brief. */
-    void noteBroken() {
-        hasBroken = true;
-    }
-
     private static long share(long states, List<?> allowed) {
         return Math.max(1, states * INSTANCES / Math.max(INSTANCES, allowed.size()));
     }
 
-    /** The smallest group whose search for runs that break claims was not finished. */
-    Optional<Integer> smallestCut() {
-        return cut.keySet().stream().findFirst();
-    }
-
     /** For each group whose search for runs that break claims was not finished, a sentence that says how far it came. */
-    List<String> cuts() {
+    private List<String> cuts() {
         return cut.entrySet().stream()
                 .map(group -> "the exploration of n=" + group.getKey()
                         + (group.getValue() <= 0
@@ -165,7 +170,7 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
      * @param n the number of processes
      * @param states for all searches together
      */
-    Optional<Trace> stalling(String termination, int n, long states) {
+    private Optional<Trace> stalling(String termination, int n, int rounds, long states) {
         ExplorationOptions options = ExplorationOptions.of(n).withValues(VALUES);
         List<Protocol<P>> open = new ArrayList<>(instances.among(n));
         long left = states;
@@ -202,8 +207,8 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
      *
      * @param name that of the claim
      */
-    Optional<Trace> reaching(String name, int from, int to, long states) {
-        for (int n = from; n <= to && !cancelled.getAsBoolean(); n++) {
+    private Optional<Trace> reaching(String name, Query.Bounds bounds, long states) {
+        for (int n = bounds.fewest(); n <= bounds.most() && !cancelled.getAsBoolean(); n++) {
             List<Protocol<P>> allowed = instances.among(n);
             for (Protocol<P> protocol : allowed) {
                 Protocol<P> opposite = protocol.withClaims(NeverReached.of(protocol.spec(), name));
@@ -212,7 +217,7 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
                                 opposite,
                                 ExplorationOptions.of(n).withValues(VALUES),
                                 Set.of(name),
-                                rounds,
+                                bounds.longest(),
                                 share(states, allowed))
                         .ifPresent(explored -> shortest(explored, found));
                 if (found.containsKey(name)) {
@@ -224,22 +229,17 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
     }
 
     /** How many rounds all runs were followed for. */
-    private int complete(Exploration explored) {
+    private static int complete(Exploration explored, int rounds) {
         boolean stopped = explored.summary().claims().stream()
                 .anyMatch(claim -> claim.outcome() == ClaimResult.Outcome.UNDECIDED);
         // of the last round not all states may be known, and what follows from them is not
         return stopped ? explored.summary().tally().byRound().size() - 2 : rounds;
     }
 
-    /**
-     * Whether all runs of so many processes and rounds were seen, and break none of the claims: with
-     * nothing that an operator chooses, and all inputs, or as many as there are processes where the code can only
-     * compare them.
-     */
-    boolean covers(Set<String> claims, int n, int length) {
+    /** Whether there is no parameter, and all inputs are tried, or one per process if the code only compares them. */
+    private boolean triesEveryStart(int n) {
         return instances.parameters().isEmpty()
-                && input.map(each -> isCovered(each, n)).orElse(true)
-                && claims.stream().allMatch(claim -> known.getOrDefault(new Searched(claim, n), -1) >= length);
+                && input.map(each -> isCovered(each, n)).orElse(true);
     }
 
     private static boolean isCovered(Layout input, int n) {
@@ -248,9 +248,9 @@ final class SmallRuns<P extends RoundProcess<?, ?>> {
         }
         Sort sort = plain.function().result();
         return sort == Sort.BOOL
-                || sort instanceof Sort.Enumeration enumeration
-                        && enumeration.constants().size() <= VALUES
-                || (sort instanceof Sort.Values || sort instanceof Sort.Opaque) && n <= VALUES;
+                || (sort instanceof Sort.Enumeration enumeration
+                        && enumeration.constants().size() <= VALUES)
+                || ((sort instanceof Sort.Values || sort instanceof Sort.Opaque) && n <= VALUES);
     }
 
     private static void shortest(Exploration explored, Map<String, Trace> among) {

@@ -1,8 +1,11 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.counterexample.Execution;
@@ -32,6 +35,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +44,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The tasks that decide obligations. After the {@link Screening} each has a proof for all n, an executed counterexample
@@ -148,8 +153,11 @@ final class Proofs<P extends RoundProcess<?, ?>> {
             return Optional.empty();
         }
         provisional.forEach((obligation, patience) -> {
-            long start =
-                    System.nanoTime() - decided.get(obligation).report().time().toNanos();
+            long start = System.nanoTime()
+                    - Objects.requireNonNull(decided.get(obligation))
+                            .report()
+                            .time()
+                            .toNanos();
             decided.put(obligation, prove(obligation, patience, true, start));
         });
         return Optional.of(decided);
@@ -352,22 +360,11 @@ final class Proofs<P extends RoundProcess<?, ?>> {
     private ObligationReport report(Obligation obligation, Verdict verdict, long effort, long start, boolean cached) {
         Duration time = Duration.ofNanos(System.nanoTime() - start);
         return new ObligationReport(
-                obligation.name(), place(className, obligation.where()), verdict, effort, time, cached);
-    }
-
-    static Place place(String className, dev.earshot.verifier.transition.CodePlace where) {
-        String home = className.substring(0, Math.max(0, className.lastIndexOf('.')));
-        if (where.packageName() == null || where.packageName().equals(home)) {
-            return new Place(className, where.file(), where.line());
-        }
-        // code of another package: a base class, a helper, or a claim of the library
-        String type = where.file().replaceFirst("\\.[^.]*$", "");
-        return new Place(
-                where.packageName().isEmpty() ? type : where.packageName() + "." + type, where.file(), where.line());
+                obligation.name(), Internals.place(className, obligation.where()), verdict, effort, time, cached);
     }
 
     /** A proof counts only if its premises are known to be possible. */
-    private Verdict verdictIfPossible(Obligation obligation, Outcome outcome) {
+    private Verdict verdictIfPossible(Obligation obligation, @Nullable Outcome outcome) {
         Verdict verdict = verdict(obligation, outcome);
         if (!(verdict instanceof Verdict.Proved)) {
             return verdict;
@@ -381,7 +378,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         };
     }
 
-    private Verdict verdict(Obligation obligation, Outcome outcome) {
+    private Verdict verdict(Obligation obligation, @Nullable Outcome outcome) {
         if (outcome instanceof Outcome.Proved) {
             return proved;
         }
@@ -400,7 +397,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
         if (outcome instanceof Outcome.Refuted refuted) {
             return executed(obligation, refuted.structure());
         }
-        Outcome.Unknown unknown = (Outcome.Unknown) outcome;
+        Outcome.Unknown unknown = (Outcome.Unknown) Objects.requireNonNull(outcome);
         return new Verdict.Unknown(unknown.reason(), unknown.held().map(Proofs::held), unknown.leaf());
     }
 
@@ -425,7 +422,8 @@ final class Proofs<P extends RoundProcess<?, ?>> {
     /** Which parts of the claim that the run breaks are false, as reports say it. */
     static List<Verdict.FalsePart> parts(Culprits culprits, String className, Trace trace) {
         return culprits.of(trace).stream()
-                .map(part -> new Verdict.FalsePart(part.text(), place(className, part.where()), part.bindings()))
+                .map(part ->
+                        new Verdict.FalsePart(part.text(), Internals.place(className, part.where()), part.bindings()))
                 .toList();
     }
 

@@ -1,11 +1,15 @@
-package dev.earshot.verifier;
+package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.Disagreement;
+import dev.earshot.verifier.Instances;
+import dev.earshot.verifier.Internals;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.Explored;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.explore.Explorer;
 import dev.earshot.verifier.explore.answer.Counterexample;
 import dev.earshot.verifier.explore.answer.Exploration;
@@ -21,6 +25,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -150,6 +155,7 @@ final class Meeting<P extends RoundProcess<?, ?>> {
     }
 
     private Found<P> explored(int n, Protocol<P> instance) {
+        int values = Objects.requireNonNull(GROUPS.get(n));
         Map<String, Integer> group = instance.parameters();
         StringBuilder text = new StringBuilder("n=" + n);
         group.forEach((name, value) -> text.append(' ').append(name).append('=').append(value));
@@ -157,7 +163,7 @@ final class Meeting<P extends RoundProcess<?, ?>> {
             return nothing(n, group, "no input values are known", text + " (nothing, for ");
         }
         ExplorationOptions options = ExplorationOptions.of(n)
-                .withValues(GROUPS.get(n))
+                .withValues(values)
                 .withThreads(1)
                 .withBudget(budget)
                 .watchedBy(scheduler::isCancelled, progress -> {});
@@ -171,7 +177,7 @@ final class Meeting<P extends RoundProcess<?, ?>> {
                 found = Explorer.explore(instance, options);
             }
         } catch (ProtocolException | IllegalArgumentException e) {
-            return nothing(n, group, e.getMessage(), text + " (nothing: ");
+            return nothing(n, group, String.valueOf(e.getMessage()), text + " (nothing: ");
         }
         if (found instanceof Exploration.Exhausted exhausted
                 && found.summary().tally().byRound().isEmpty()) {
@@ -195,7 +201,7 @@ final class Meeting<P extends RoundProcess<?, ?>> {
         text.append(Explorer.triesEveryLie(instance, ExplorationOptions.of(n)) ? "" : " with a few lies");
         boolean whole = ended && !(found instanceof Exploration.NotRefuted);
         long states = found.summary().tally().orbits();
-        return new Found<>(new Explored(n, group, GROUPS.get(n), states, whole, rounds, text.toString()), broken);
+        return new Found<>(new Explored(n, group, values, states, whole, rounds, text.toString()), broken);
     }
 
     private static Exploration explored(Protocol<?> instance, ExplorationOptions options) {
@@ -225,14 +231,14 @@ final class Meeting<P extends RoundProcess<?, ?>> {
             boolean known =
                     claims.stream().anyMatch(claim -> claim.name().equals(Obligations.DEFINEDNESS) && !isProved(claim));
             if (!known) {
-                throw new Disagreement(instance, Obligations.DEFINEDNESS, broken.trace());
+                throw Internals.disagreement(instance, Obligations.DEFINEDNESS, broken.trace());
             }
             return;
         }
         for (ClaimReport claim : claims) {
             boolean same = broken.claim().equals(claim.name()) || isLinkOf(instance, claim.name(), broken.claim());
             if (same && isProved(claim)) {
-                throw new Disagreement(instance, claim.name(), broken.trace());
+                throw Internals.disagreement(instance, claim.name(), broken.trace());
             }
         }
     }

@@ -1,0 +1,44 @@
+package dev.earshot.verifier;
+
+import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.store.ProofStore;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The work behind a {@link Verifier}. It is a service, so that this package does not depend on the one that implements
+ * it with this package's types.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public interface Backend {
+    /**
+     * What a verifier was made with.
+     *
+     * @hidden
+     */
+    record Setup(Options options, Progress progress, Reader reader, ProofStore store, Optional<SecondSolver> second) {}
+
+    /** Verifies these claims, or all if none is named. */
+    Report verify(Protocol<?> protocol, Set<String> claims, Setup setup, Scheduler scheduler);
+
+    /** Compares a reading with the running code, and returns what that left open. */
+    List<String> validate(Protocol<?> protocol, Reading reading, Setup setup, Scheduler scheduler);
+
+    /** The implementation in this module. */
+    static Backend load() {
+        return ServiceLoader.load(Backend.class, Backend.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("META-INF/services/" + Backend.class.getName()
+                        + " is missing; keep that file when you repackage earshot-verifier"));
+    }
+}

@@ -1,0 +1,157 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Instances;
+import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.counterexample.Counterexamples;
+import dev.earshot.verifier.counterexample.Culprits;
+import dev.earshot.verifier.independence.Readings;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.pipeline.Proofs.Decision;
+import dev.earshot.verifier.runs.RunSearches;
+import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.session.SmallestGroups;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.store.ProtocolCode;
+import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+
+/**
+ * What the tasks that decide the claims of one transition system share.
+ *
+ * @param <P> the processes
+ */
+final class Context<P extends RoundProcess<?, ?>> {
+    final Protocol<P> protocol;
+    final TransitionSystem read;
+    final TransitionSystem system;
+    final ProtocolCode code;
+    final Options options;
+    final Results results;
+    final Scheduler scheduler;
+    final Progress progress;
+    final Instances<P> instances;
+    final Culprits culprits;
+    final Prover prover;
+    final Session session;
+    final List<Obligation> obligations;
+
+    /** The refuted claims and decided obligations that were reported; a task may run again after a cancellation. */
+    private final Set<Object> reported = ConcurrentHashMap.newKeySet();
+
+    private boolean hasToldAll;
+
+    /**
+     * Generates the obligations.
+     *
+     * @param read the protocol as its code says it
+     * @param system what is to be proved
+     */
+    Context(
+            Protocol<P> protocol,
+            TransitionSystem read,
+            TransitionSystem system,
+            ProtocolCode code,
+            Options options,
+            Results results,
+            Scheduler scheduler,
+            Progress progress) {
+        this.protocol = protocol;
+        this.read = read;
+        this.system = system;
+        this.code = code;
+        this.options = options;
+        this.results = results;
+        this.scheduler = scheduler;
+        this.progress = progress;
+        this.culprits = new Culprits(read);
+        Instances<P> made = Instances.of(protocol);
+        this.instances = new Instances<>(values -> withReading(made.loader().load(values)), made.parameters());
+        this.prover = scheduler.prover(options.proving());
+        SmallestGroups groups = results.of(
+                        SmallestGroups.class, () -> List.of(new Premises(system).constraints(), options.proving()))
+                .orElse(() -> SmallestGroups.of(prover, system));
+        this.session = new Session(system, prover, groups);
+        this.obligations = session.obligations();
+    }
+
+    /** Parameters are read as symbols, so one reading serves the explorer for all their values. */
+    private Protocol<P> withReading(Protocol<P> instance) {
+        Readings.offer(instance, Optional.of(read));
+        return instance;
+    }
+
+    /** The inputs of a search for runs that concerns one claim. */
+    List<?> ofRuns(TransitionSystem form, String claim) {
+        return List.of(
+                code.ofRuns(),
+                code.ofStatement(claim),
+                only(form, claim),
+                session.groups(),
+                Internals.searching(options),
+                List.of(options.runningInAll(), options.largestRun(), options.phases(), options.states()));
+    }
+
+    static TransitionSystem only(TransitionSystem form, String claim) {
+        return form.withClaims(Set.of(claim)).withInvariants(Set.of(claim));
+    }
+
+    Proofs<P> proofs(Prover with) {
+        return new Proofs<>(
+                new Session(system, with, session.groups()),
+                with,
+                obligations,
+                options,
+                results,
+                scheduler,
+                new Counterexamples<>(instances.loader(), system),
+                culprits,
+                protocol.type().getName(),
+                this::tell);
+    }
+
+    RunSearches<P> searches(TransitionSystem of, BooleanSupplier needless, BiConsumer<String, Trace> told) {
+        return new RunSearches<>(
+                protocol,
+                instances,
+                of,
+                session.groups(),
+                options,
+                scheduler.prover(Internals.searching(options)),
+                () -> scheduler.isCancelled() || needless.getAsBoolean(),
+                told);
+    }
+
+    void tellRefuted(String claim, Trace run) {
+        if (reported.add(claim)) {
+            progress.refuted(claim, run);
+        }
+    }
+
+    private void tell(Obligation obligation, ObligationReport report) {
+        if (reported.add(obligation)) {
+            progress.decided(obligation.claim(), report);
+        }
+    }
+
+    void tellAll(Map<Obligation, Decision> decided) {
+        if (!options.quick() && !scheduler.isCancelled() && !hasToldAll) {
+            hasToldAll = true;
+            progress.allDecided(decided.values().stream().map(Decision::report).toList());
+        }
+    }
+}

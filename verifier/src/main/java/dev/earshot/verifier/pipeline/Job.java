@@ -1,0 +1,224 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.account.Wording;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Backend;
+import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.SecondOpinion;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.counterexample.UnreadCode;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.session.Scheduler;
+import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.smt.Certificate;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.store.ProtocolCode;
+import dev.earshot.verifier.store.Results;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+
+/**
+ * One verification, from the class files to the report.
+ *
+ * @param <P> the processes
+ */
+final class Job<P extends RoundProcess<?, ?>> {
+    private final long start = System.nanoTime();
+    private final Protocol<P> protocol;
+    private final String className;
+    private final Set<String> claims;
+    private final Backend.Setup setup;
+    private final Options options;
+    private final Scheduler scheduler;
+    private final Results results;
+    private final ProtocolCode code;
+
+    /** A verification of these claims, or of all if none is named. */
+    Job(Protocol<P> protocol, Set<String> claims, Backend.Setup setup, Scheduler scheduler) {
+        this.protocol = protocol;
+        this.className = protocol.type().getName();
+        this.claims = claims;
+        this.setup = setup;
+        this.options = setup.options();
+        this.scheduler = scheduler;
+        this.results = new Results(setup.store(), () -> scheduler.isCancelled() || scheduler.stoppedByClock() > 0);
+        this.code = new ProtocolCode(protocol);
+    }
+
+    Translation<P> translation(Reading reading) {
+        return new Translation<>(protocol, reading, code, options, results, scheduler);
+    }
+
+    Report report() {
+        // the solver is loaded while the code is read
+        Future<Prover> loading = scheduler.workers().start(() -> {
+            results.prepare();
+            return scheduler.prover(options.proving());
+        });
+        Reading reading = setup.reader().read(protocol);
+        Prover prover = Workers.result(loading);
+        if (reading.system().isEmpty()) {
+            return unread(reading);
+        }
+        TransitionSystem whole = reading.system().orElseThrow();
+        TransitionSystem asked = claims.isEmpty() ? whole : whole.withClaims(claims);
+        TransitionSystem system = withRoutine(RoutineInvariants.of(setup.reader(), protocol, asked), prover);
+        Translation<P> translation = translation(reading);
+        Verdicts verdicts;
+        try {
+            Context<P> context = new Context<>(
+                    protocol,
+                    reading.read().orElseThrow(),
+                    system,
+                    code,
+                    options,
+                    results,
+                    scheduler,
+                    setup.progress());
+            verdicts = new Verification<>(context, translation).verdicts();
+        } catch (AssertionError e) {
+            // if the code was misread, report that error, since it caused this one
+            translation.await();
+            throw e;
+        }
+        return assembled(reading, system, verdicts, translation.await(), prover);
+    }
+
+    private Report unread(Reading reading) {
+        List<Report.Refusal> refusals = reading.refusals().stream()
+                .map(refusal -> new Report.Refusal(Internals.place(className, refusal.where()), refusal.toString()))
+                .toList();
+        UnreadCode searched = UnreadCode.search(protocol, claims, scheduler::isCancelled);
+        return new Report(
+                protocol.name(),
+                className,
+                List.of(),
+                "",
+                refusals,
+                Accounting.unread(protocol, claims, searched.runs()),
+                List.of(searched.note()),
+                Report.Validation.NONE,
+                List.of(),
+                0,
+                environment(),
+                Optional.empty(),
+                Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    private Report assembled(
+            Reading reading, TransitionSystem system, Verdicts verdicts, Translation.Compared compared, Prover prover) {
+        List<String> notes = new ArrayList<>(Wording.replaced(protocol));
+        if (verdicts.claims().isEmpty() && claims.stream().anyMatch(Accounting::isDefinedness)) {
+            notes.add("the code has no operation that can fail, so definedness needs no proof");
+        }
+        leftOut(reading.system().orElseThrow(), system).ifPresent(notes::add);
+        Optional<SecondOpinion> opinion = setup.second()
+                .map(solver -> Internals.opinion(scheduler.workers(), solver, prover, certificates(verdicts)));
+        stoppedByClock(scheduler.stoppedByClock()).ifPresent(notes::add);
+        return new Report(
+                protocol.name(),
+                className,
+                system.rounds().stream()
+                        .map(round -> new Report.RoundReport(round.name(), Internals.place(className, round.where())))
+                        .toList(),
+                system.print(),
+                List.of(),
+                Accounting.claims(
+                        protocol, claims, scheduler.isCancelled() ? unchecked(verdicts.claims()) : verdicts.claims()),
+                ReportNotes.joined(List.of(
+                        reading.notes(),
+                        RoutineInvariants.notes(system),
+                        ReportNotes.onSelfChecks(compared.notes()),
+                        verdicts.notes(),
+                        notes)),
+                compared.validation(),
+                verdicts.explored(),
+                scheduler.stoppedByClock(),
+                environment(),
+                opinion,
+                Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    /** Which routine invariants were chosen. They have obligations like any other, so the choice is not trusted. */
+    private record Chosen(List<String> invariants) {}
+
+    private TransitionSystem withRoutine(RoutineInvariants routine, Prover prover) {
+        return routine.with(
+                routine.isNeedless()
+                        ? List.of()
+                        : results.of(
+                                        Chosen.class,
+                                        () -> List.of(routine.system(), routine.guesses(), options.proving()))
+                                .orElse(() -> new Chosen(routine.chosen(prover)))
+                                .invariants());
+    }
+
+    /** A cancellation may have cut a cross-check short, and no claim is proved without all of them. */
+    private static List<ClaimReport> unchecked(List<ClaimReport> claims) {
+        Verdict unknown = new Verdict.Unknown("cancelled, perhaps before the cross-checks ended", Optional.empty(), "");
+        return claims.stream()
+                .map(it -> it.verdict() instanceof Verdict.Proved
+                        ? new ClaimReport(it.name(), it.kind(), it.where(), unknown, it.scope(), it.obligations())
+                        : it)
+                .toList();
+    }
+
+    /** A note on how many claims were left out, if any. */
+    private static Optional<String> leftOut(TransitionSystem whole, TransitionSystem asked) {
+        int count = whole.claims().size()
+                + whole.terminations().size()
+                - asked.claims().size()
+                - asked.terminations().size();
+        return count == 0
+                ? Optional.empty()
+                : Optional.of("only the selected claims and the invariants were verified, and not " + count
+                        + (count == 1 ? " other claim" : " others"));
+    }
+
+    /** A note that checks timed out, if any did. */
+    private static Optional<String> stoppedByClock(int stopped) {
+        return stopped == 0
+                ? Optional.empty()
+                : Optional.of("the clock ended " + stopped + (stopped == 1 ? " check" : " checks")
+                        + " of the solver before the effort allowed was used, as this machine is slow: what is unknown"
+                        + " here may be decided on a faster one");
+    }
+
+    private Map<String, String> environment() {
+        Map<String, String> environment = new LinkedHashMap<>();
+        environment.put("classes", protocol.identity());
+        environment.put("origin", protocol.origin());
+        environment.put("solver", Prover.version());
+        environment.put(
+                "seed", Integer.toString(options.proving().attempts().get(0).seed()));
+        environment.put("java", System.getProperty("java.version"));
+        return environment;
+    }
+
+    /** Beside a second solver no proof is from a store, so each has its certificate. */
+    private static Map<Obligation, Certificate> certificates(Verdicts verdicts) {
+        Map<Obligation, Certificate> proved = new LinkedHashMap<>();
+        verdicts.decided().forEach((obligation, decision) -> {
+            if (decision.isProved()) {
+                proved.put(obligation, ((Outcome.Proved) decision.outcome().orElseThrow()).certificate());
+            }
+        });
+        return proved;
+    }
+}

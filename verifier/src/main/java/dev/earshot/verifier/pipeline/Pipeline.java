@@ -1,0 +1,28 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Backend;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.bytecode.Reading;
+import dev.earshot.verifier.session.Scheduler;
+import java.util.List;
+import java.util.Set;
+
+/** The service behind every verifier. */
+public final class Pipeline implements Backend {
+    /** For the service loader. */
+    public Pipeline() {}
+
+    @Override
+    public Report verify(Protocol<?> protocol, Set<String> claims, Backend.Setup setup, Scheduler scheduler) {
+        return new Job<>(protocol, claims, setup, scheduler).report();
+    }
+
+    @Override
+    public List<String> validate(Protocol<?> protocol, Reading reading, Backend.Setup setup, Scheduler scheduler) {
+        return new Job<>(protocol, Set.of(), setup, scheduler)
+                .translation(reading)
+                .await()
+                .notes();
+    }
+}

@@ -1,0 +1,147 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.pipeline.Proofs.Decision;
+import dev.earshot.verifier.runs.RunSearches;
+import dev.earshot.verifier.session.BranchNotes;
+import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.store.StoredRun;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.StatedClaim;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * The tasks that follow the obligations. While one of these is open, they get little or nothing.
+ *
+ * @param <P> the processes
+ */
+final class SideTasks<P extends RoundProcess<?, ?>> {
+    private final Context<P> context;
+    private final Map<Obligation, Decision> decided;
+    private final boolean isAllProved;
+    private final Meeting<P> meeting;
+    private final Map<String, Future<Optional<Trace>>> reaching = new LinkedHashMap<>();
+    private final Map<String, Future<Optional<Trace>>> starting = new LinkedHashMap<>();
+    private final Optional<BranchNotes> branches;
+
+    /** Queues them. */
+    SideTasks(Context<P> context, Map<Obligation, Decision> decided, boolean isAllProved) {
+        this.context = context;
+        this.decided = decided;
+        this.isAllProved = isAllProved;
+        this.meeting = new Meeting<>(
+                context.instances,
+                context.options.states(),
+                context.results,
+                () -> List.of(context.code.ofAll(), context.read),
+                context.scheduler);
+        if (isAllProved && !context.obligations.isEmpty()) {
+            meeting.start();
+        }
+        for (StatedClaim claim : context.system.claims()) {
+            if (claim.kind() == StatedClaim.Kind.REACHABLE) {
+                reaching.put(claim.name(), search(claim.name(), runs -> runs.reaching(claim, isAllProved)));
+            }
+        }
+        for (GoodRounds chain : context.system.terminations()) {
+            if (chain.start().isPresent()
+                    && isProved(
+                            decided, each -> each.isFoundation() || each.claim().equals(chain.name()))) {
+                starting.put(chain.name(), search(chain.name(), runs -> runs.starting(chain)));
+            }
+        }
+        this.branches = isAllProved && !context.obligations.isEmpty() && !context.options.quick()
+                ? Optional.of(
+                        new BranchNotes(context.session, context.options.proving(), context.results, context.scheduler))
+                : Optional.empty();
+    }
+
+    /** The search is given no other claim, so no other is in its key. */
+    private Future<Optional<Trace>> search(String claim, Function<RunSearches<P>, Optional<Trace>> search) {
+        return context.scheduler.later(
+                "runs: " + claim,
+                () -> StoredRun.of(
+                        context.results.of(
+                                StoredRun.class, () -> List.of(context.ofRuns(context.system, claim), isAllProved)),
+                        context.instances.loader()::load,
+                        () -> search.apply(context.searches(
+                                Context.only(context.system, claim), () -> false, (name, run) -> {}))));
+    }
+
+    /** Waits for the tasks, and gives the open claims the advice. */
+    Verdicts verdicts(RunSearches<P> runs, UnaryOperator<List<ClaimReport>> advice, List<String> searched) {
+        Map<String, Trace> traces = new LinkedHashMap<>(runs.broken());
+        for (StatedClaim assumption : context.system.assumptions()) {
+            if (Verification.failed(decided, context.options).keySet().stream()
+                    .anyMatch(each -> each.kind() == Obligation.Kind.ENFORCED
+                            && each.claim().equals(assumption.name()))) {
+                runs.unenforced(assumption).ifPresent(trace -> traces.put(assumption.name(), trace));
+            }
+        }
+        reaching.forEach((claim, run) -> Workers.result(run).ifPresent(trace -> traces.put(claim, trace)));
+        Set<String> unreached = new LinkedHashSet<>(starting.keySet());
+        unreached.removeIf(claim -> Workers.result(starting.get(claim)).isPresent());
+        Conclusions conclusions = new Conclusions(
+                context.system, context.protocol, decided, traces, unreached, isAllProved, context.culprits);
+        runs.broken().forEach((claim, run) -> {
+            if (conclusions.excludesRunsAgainst(claim)) {
+                throw Internals.disagreement(
+                        context.instances.loader().load(run.schedule().parameters()), claim, run);
+            }
+        });
+        List<ClaimReport> claims = conclusions.claims();
+        if (claims.stream().anyMatch(Meeting::isProved)) {
+            meeting.start();
+        }
+        List<ClaimReport> advised = context.scheduler.isCancelled() ? claims : advice.apply(claims);
+        List<Report.Explored> explored = meeting.of(claims);
+        List<String> notes = new ArrayList<>();
+        if (!context.obligations.isEmpty()) {
+            notes.addAll(Conclusions.constraints(context.system));
+            notes.addAll(Conclusions.renamed(context.system));
+            notes.addAll(weaknesses());
+        }
+        return new Verdicts(
+                decided,
+                advised.stream().map(runs::withUnscheduled).toList(),
+                explored,
+                ReportNotes.joined(List.of(
+                        notes,
+                        branches.map(BranchNotes::await).orElse(List.of()),
+                        searched,
+                        ReportNotes.onSelfChecks(Meeting.note(explored).stream().toList()))));
+    }
+
+    /** Assumptions and conditions that are known to be possible in larger groups only. */
+    private List<String> weaknesses() {
+        List<String> notes = new ArrayList<>();
+        decided.forEach((obligation, decision) -> decision.shown()
+                .filter(how -> obligation.kind() == Obligation.Kind.POSSIBLE && Obligations.smallestGroup(how) > 1)
+                .ifPresent(how -> notes.add("\"" + obligation.name() + "\" is known to be satisfiable only for some n: "
+                        + how.goal().label())));
+        return notes;
+    }
+
+    private static boolean isProved(Map<Obligation, Decision> decided, Predicate<Obligation> which) {
+        return decided.entrySet().stream()
+                .allMatch(
+                        entry -> !which.test(entry.getKey()) || entry.getValue().isProved());
+    }
+}

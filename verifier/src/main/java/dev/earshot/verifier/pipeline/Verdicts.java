@@ -1,0 +1,15 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.pipeline.Proofs.Decision;
+import java.util.List;
+import java.util.Map;
+
+/** The verdicts, the runs that they met, and what a reader should know besides. */
+record Verdicts(
+        Map<Obligation, Decision> decided,
+        List<ClaimReport> claims,
+        List<Report.Explored> explored,
+        List<String> notes) {}

@@ -1,0 +1,198 @@
+package dev.earshot.verifier.runs;
+
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Instances;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Report.ObligationReport;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.runs.Search.Stage;
+import dev.earshot.verifier.session.SmallestGroups;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Searches runs from the initial states, in stages of rising cost, and collects those that break claims. For one thread
+ * at a time.
+ *
+ * @param <P> the processes
+ */
+public final class RunSearches<P extends RoundProcess<?, ?>> {
+    private final Protocol<P> protocol;
+    private final BooleanSupplier cancelled;
+    private final Findings findings;
+    private final Doubts doubts;
+    private final Queries queries;
+    private final ExplicitStateSearch<P> explicit;
+    private final BoundedModelChecking<P> bounded;
+
+    /**
+     * Searches that have not begun.
+     *
+     * @param cancelled asked whether to stop soon
+     * @param told is given each claim that is broken, with the run, as soon as it is found
+     */
+    public RunSearches(
+            Protocol<P> protocol,
+            Instances<P> instances,
+            TransitionSystem system,
+            SmallestGroups groups,
+            Options options,
+            Prover searcher,
+            BooleanSupplier cancelled,
+            BiConsumer<String, Trace> told) {
+        this.protocol = protocol;
+        this.cancelled = cancelled;
+        this.findings = new Findings(told);
+        this.doubts = new Doubts(system, findings);
+        this.queries = new Queries(system, options, groups.least(), findings, doubts);
+        this.explicit = new ExplicitStateSearch<>(instances, system.initial().input(), findings, cancelled);
+        this.bounded = new BoundedModelChecking<>(searcher, findings, protocol, instances.loader(), system);
+    }
+
+    /** By claim, a run that breaks it. */
+    public Map<String, Trace> broken() {
+        return findings.broken();
+    }
+
+    /** What was searched in vain, and which searches their budget ended. */
+    public List<String> notes() {
+        return queries.notes();
+    }
+
+    /** The names of the claims that a run may break, as far as is known. */
+    public Set<String> open() {
+        return doubts.open(any -> true);
+    }
+
+    /**
+     * The stages of every verification.
+     *
+     * @param largest a bound on the explored groups
+     * @param isProved asked whether all obligations are proved by now
+     * @return the largest group that the budget let the exploration enter
+     */
+    public int first(Set<String> claims, int largest, BooleanSupplier isProved) {
+        queries.about(claims, largest);
+        run(Stage.FIRST, () -> false);
+        run(Stage.UNCONFIRMED, isProved);
+        return queries.entered();
+    }
+
+    /** A claim that resists the short attempts at a proof is often false in a large group. */
+    public void beforeLongProofs() {
+        run(Stage.RESISTING, () -> false);
+    }
+
+    /**
+     * Looks for runs against the claims that small groups put in doubt, before any proof is tried.
+     *
+     * @param refuted by obligation, the fewest processes in a counterexample to it
+     * @param remainder given the claims that fail, finds those that are proved all the same
+     */
+    public void beforeProofs(
+            List<Obligation> obligations, Map<Obligation, Integer> refuted, UnaryOperator<Set<String>> remainder) {
+        doubts.afterScreening(obligations, refuted, remainder);
+        run(Stage.SCREENED, () -> false);
+    }
+
+    /**
+     * The cheap searches for the claims that the proofs have left open.
+     *
+     * @param failed the obligations that have a counterexample, or whose proof failed
+     * @param remainder given the claims that fail, finds those that are proved all the same
+     */
+    public void afterProofs(Map<Obligation, ObligationReport> failed, UnaryOperator<Set<String>> remainder) {
+        doubts.afterProofs(failed, remainder);
+        run(Stage.UNPROVED, () -> false);
+    }
+
+    /** Whether a run may break a claim, and none was found. */
+    public boolean isUndecided() {
+        return doubts.isInDoubt() && !findings.isRefuted();
+    }
+
+    /** The costly searches for the open claims, and for smaller runs. */
+    public void last() {
+        run(Stage.LAST, () -> false);
+    }
+
+    /**
+     * A run that satisfies a reachability claim.
+     *
+     * @param isThorough whether the costly searches follow the cheap ones
+     */
+    public Optional<Trace> reaching(StatedClaim claim, boolean isThorough) {
+        Optional<Trace> found = witness(Stage.REACH, claim.name());
+        return isThorough ? witness(Stage.REACH_LAST, claim.name()) : found;
+    }
+
+    /** A run to a state from which the good rounds start. */
+    public Optional<Trace> starting(GoodRounds chain) {
+        return witness(Stage.START, chain.name());
+    }
+
+    /** A run that satisfies the enforced condition and violates the assumption. */
+    public Optional<Trace> unenforced(StatedClaim assumption) {
+        return witness(Stage.ESCAPE, assumption.name());
+    }
+
+    private Optional<Trace> witness(Stage stage, String claim) {
+        queries.about(Set.of(claim), Integer.MAX_VALUE);
+        run(stage, () -> findings.witness(claim).isPresent());
+        return findings.witness(claim);
+    }
+
+    private void run(Stage stage, BooleanSupplier needless) {
+        for (Search row : Search.TABLE) {
+            if (row.stage() == stage && !needless.getAsBoolean()) {
+                Engine engine = switch (row.engine()) {
+                    case EXPLICIT -> explicit;
+                    case BOUNDED -> bounded;
+                    case SAMPLING -> new Sampling(protocol, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
+                };
+                row.queries()
+                        .accept(
+                                queries,
+                                query -> engine.search(query, (claim, run) -> findings.add(row.quality(), claim, run)));
+            }
+        }
+    }
+
+    /** No invariant helps an open claim if the solver has a run against it, even one that cannot be executed. */
+    public ClaimReport withUnscheduled(ClaimReport claim) {
+        return bounded.unscheduled(claim.name())
+                .filter(any ->
+                        claim.verdict() instanceof Verdict.Unknown || claim.verdict() instanceof Verdict.NotInductive)
+                .map(why -> new Verdict.Unknown(
+                        "the solver's run against it " + why,
+                        Optional.empty(),
+                        "",
+                        "number the coordinators from 0, or use inTurn(k) for a fixed order"))
+                .map(verdict -> new ClaimReport(
+                        claim.name(),
+                        claim.kind(),
+                        claim.where(),
+                        verdict,
+                        claim.scope(),
+                        claim.obligations().stream()
+                                .map(it -> it.verdict().isGood()
+                                        ? it
+                                        : new ObligationReport(
+                                                it.name(), it.where(), verdict, it.effort(), it.time(), it.cached()))
+                                .toList()))
+                .orElse(claim);
+    }
+}

@@ -1,0 +1,5 @@
+/** Searches runs from the initial states, with three engines in the order of one table. */
+@NullMarked
+package dev.earshot.verifier.runs;
+
+import org.jspecify.annotations.NullMarked;
