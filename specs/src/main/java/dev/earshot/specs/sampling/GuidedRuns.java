@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,7 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
     private Set<String> wanted = Set.of();
     private Protocol<P> watched;
     private List<Exercise<P>> exercises = List.of();
+    private Consumer<Lockstep<P>> observer = run -> {};
     private long effort;
     private int longest;
 
@@ -115,6 +117,11 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
     public void startFrom(Schedule root) {
         origin = Optional.of(
                 new Point(root, null, root.coordinators(), root.start().orElseThrow()));
+    }
+
+    /** Shows each run to the observer at the start of each round; it must not change the run. */
+    public void observe(Consumer<Lockstep<P>> newObserver) {
+        observer = newObserver;
     }
 
     /** The work so far; a unit is roughly one message, or one pair of processes in a claim. */
@@ -235,6 +242,7 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
             Deque<RoundSource<P>> good = new ArrayDeque<>();
             try {
                 while (true) {
+                    observer.accept(run);
                     Optional<Hit> hit = check(run, root);
                     if (hit.isPresent() || run.round() >= end) {
                         return hit;

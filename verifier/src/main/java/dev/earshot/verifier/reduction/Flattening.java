@@ -79,7 +79,13 @@ public final class Flattening {
         return functions;
     }
 
-    private Term flat(Term term) {
+    /** The ranges and quotients of all that was flattened so far. */
+    public List<Labelled> definitions() {
+        return List.copyOf(definitions);
+    }
+
+    /** Flattens a further formula, which may add definitions and conventions. */
+    public Term flat(Term term) {
         return parts(term, new HashMap<>()).term();
     }
 

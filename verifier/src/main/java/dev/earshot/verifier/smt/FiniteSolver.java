@@ -16,6 +16,7 @@ import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.reduction.Flattening;
+import dev.earshot.verifier.smt.numbers.StandIns;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -148,7 +149,7 @@ final class FiniteSolver {
         });
     }
 
-    private static Structure decoded(Structure domains, List<Term> formulas, Grounding grounding, Model model) {
+    static Structure decoded(Structure domains, List<Term> formulas, Grounding grounding, Model model) {
         Structure.Builder decoded = domains.toBuilder();
         Set<Grounding.Cell> known = new HashSet<>();
         grounding.cells().forEach((cell, denotation) -> {

@@ -165,6 +165,11 @@ public final class ProofSearch {
      * whether or not it was taken ahead. For one thread at a time.
      */
     public static final class Goal {
+        /** Tries the short strategies alone; the outcome is never {@link Outcome.Refuted}. */
+        public static Outcome briefly(Prover prover, Sequent sequent) {
+            return prover.briefly(sequent);
+        }
+
         private final Prover prover;
         private final Sequent sequent;
         private final List<Strategy> table;

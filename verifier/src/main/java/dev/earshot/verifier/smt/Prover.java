@@ -277,6 +277,15 @@ public final class Prover {
                         search.failure(), search.reason(), Optional.empty(), labels(sequent), effort.sum());
     }
 
+    /** Tries the short strategies alone, and searches no group. */
+    Outcome briefly(Sequent sequent) {
+        return fromAllPremises(sequent, strategies(Strategy.TABLE, sequent, Stage.SHORT));
+    }
+
+    GroupSolver among(int n, Sequent vocabulary) {
+        return new GroupSolver(z3, n, vocabulary, settings.finite().perCheck() / BRIEF);
+    }
+
     private static List<String> labels(Sequent sequent) {
         return sequent.hypotheses().stream().map(Labelled::label).toList();
     }

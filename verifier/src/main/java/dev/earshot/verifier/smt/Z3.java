@@ -8,6 +8,7 @@ import com.microsoft.z3.Statistics;
 import com.microsoft.z3.Status;
 import com.microsoft.z3.Version;
 import com.microsoft.z3.Z3Exception;
+import dev.earshot.verifier.smt.watchdog.Net;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -102,13 +103,24 @@ final class Z3 {
         try {
             return use.with(context);
         } finally {
-            // let a concurrent interrupt finish, or the solver would write to freed memory
-            synchronized (context) {
-                open.remove(context);
-            }
-            if (!abandoned.remove(context)) {
-                context.close();
-            }
+            close(context);
+        }
+    }
+
+    /** A context for many calls, which the caller gives to {@link #close}. */
+    Context opened() {
+        Context context = new Context();
+        open.add(context);
+        return context;
+    }
+
+    void close(Context context) {
+        // let a concurrent interrupt finish, or the solver would write to freed memory
+        synchronized (context) {
+            open.remove(context);
+        }
+        if (!abandoned.remove(context)) {
+            context.close();
         }
     }
 
@@ -142,6 +154,11 @@ final class Z3 {
      * they take; if it does neither, it is left behind, and its context with it.
      */
     Check check(Context context, Solver solver, Params params, long units) {
+        return check(context, solver, params, units, new BoolExpr[0]);
+    }
+
+    /** The same, where these propositions are true for this check alone. */
+    Check check(Context context, Solver solver, Params params, long units, BoolExpr[] assumed) {
         long millis = Math.max(least.toMillis(), units / pace);
         params.add("ctrl_c", false);
         params.add("rlimit", (int) units);
@@ -156,7 +173,11 @@ final class Z3 {
         };
         Optional<Status> status;
         try {
-            status = Net.caught(solver::check, Duration.ofMillis(millis), stop, GRACE);
+            status = Net.caught(
+                    () -> assumed.length == 0 ? solver.check() : solver.check(assumed),
+                    Duration.ofMillis(millis),
+                    stop,
+                    GRACE);
         } catch (Z3Exception e) {
             return unknown("the solver failed: " + e.getMessage(), 0);
         }

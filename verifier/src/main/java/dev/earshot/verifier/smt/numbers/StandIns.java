@@ -1,4 +1,4 @@
-package dev.earshot.verifier.smt;
+package dev.earshot.verifier.smt.numbers;
 
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -22,9 +23,9 @@ import java.util.stream.LongStream;
  * yet". Adjacency and order are preserved; sums and multiples are not. So a model found with them is only a guess, to
  * be checked with the real numbers, and finding none proves nothing.
  */
-final class StandIns {
+public final class StandIns {
     /** Numbers from here on are too far away: sums of them do not fit the solver's. */
-    static final long FAR = 1L << 20;
+    public static final long FAR = 1L << 20;
     /** Numbers no further apart than this are side by side. */
     private static final long SIDE = 8;
     /** How far the first stand-in is from the numbers that stay, and each from the one before. */
@@ -64,7 +65,7 @@ final class StandIns {
     }
 
     /** What stands in for the far numbers of the sequent. */
-    static StandIns of(Sequent sequent) {
+    public static StandIns of(Sequent sequent) {
         return new StandIns(sequent);
     }
 
@@ -80,18 +81,18 @@ final class StandIns {
     }
 
     /** Whether the sequent has no far numbers. */
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return first.isEmpty();
     }
 
     /** The sequent with the stand-ins. */
-    Sequent nearer(Sequent sequent) {
+    public Sequent nearer(Sequent sequent) {
         List<Labelled> hypotheses =
                 sequent.hypotheses().stream().map(this::nearer).toList();
         return new Sequent(sequent.name(), hypotheses, nearer(sequent.goal()));
     }
 
-    private Labelled nearer(Labelled labelled) {
+    public Labelled nearer(Labelled labelled) {
         return new Labelled(labelled.label(), Rewriting.rewrite(labelled.formula(), this::nearer));
     }
 
@@ -104,12 +105,13 @@ final class StandIns {
         for (Map.Entry<Long, BigInteger> entry : first.entrySet()) {
             side = entry.getValue().compareTo(number) <= 0 ? entry : side;
         }
-        long stands = side.getKey() + number.subtract(side.getValue()).longValueExact();
+        long stands = Objects.requireNonNull(side).getKey()
+                + number.subtract(side.getValue()).longValueExact();
         return Literal.of(literal.value() < 0 ? -stands : stands);
     }
 
     /** The structure with the numbers that others stood in for. */
-    Structure further(Structure nearer) {
+    public Structure further(Structure nearer) {
         Structure.Builder further = nearer.withoutFunctions();
         TreeSet<Long> integers = new TreeSet<>();
         for (Value value : nearer.domain(Sort.INT)) {

@@ -1,4 +1,4 @@
-package dev.earshot.verifier.smt;
+package dev.earshot.verifier.smt.watchdog;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
  * Runs native code that may hang on a separate thread. If it hangs, the thread is abandoned and blocks neither the
  * caller nor JVM exit.
  */
-final class Net {
+public final class Net {
     private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
         Thread thread = new Thread(task, "earshot-solver");
         thread.setDaemon(true);
@@ -37,7 +37,7 @@ final class Net {
      *
      * @param stop asks the call to come back
      */
-    static <T> Optional<T> caught(Callable<T> call, Duration time, Runnable stop, Duration grace) {
+    public static <T> Optional<T> caught(Callable<T> call, Duration time, Runnable stop, Duration grace) {
         Work<T> work = new Work<>(call);
         Future<T> answer = THREADS.submit(work);
         return within(answer, work, time).or(() -> {
