@@ -11,11 +11,11 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.inference.search.Search;
 import dev.earshot.verifier.routine.RoutineInvariants;
 import dev.earshot.verifier.session.Session;
-import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +30,7 @@ public final class Inference {
      * What was found.
      *
      * @param statements Java for the body of {@code specify(Spec spec)}, one invariant each
-     * @param candidates how many formulas the templates gave
+     * @param candidates how many formulas were considered
      * @param states how many states of executed runs these were tried on
      * @param counterexamples how many counterexamples to induction chose among them
      * @param report the verification of the algorithm with the statements
@@ -38,16 +38,39 @@ public final class Inference {
     public record Result(List<String> statements, int candidates, int states, int counterexamples, Report report) {
         /** Copies the list. */
         public Result {
-            statements = List.copyOf(statements);
+            statements = statements instanceof Listed ? statements : List.copyOf(statements);
         }
 
-        /** Whether the search ended because its budget of counterexamples was used up. */
+        /** Whether the search ended because its budget of effort was used up. */
         public boolean isExhausted() {
-            return counterexamples == Search.COUNTEREXAMPLES;
+            return statements instanceof Listed listed && listed.isExhausted;
         }
     }
 
-    private final Options options;
+    /** Statements that carry how the search ended, since the components of a released record are fixed. */
+    private static final class Listed extends AbstractList<String> {
+        private final List<String> statements;
+        private final boolean isExhausted;
+
+        Listed(List<String> statements, boolean isExhausted) {
+            this.statements = statements;
+            this.isExhausted = isExhausted;
+        }
+
+        @Override
+        public String get(int index) {
+            return statements.get(index);
+        }
+
+        @Override
+        public int size() {
+            return statements.size();
+        }
+    }
+
+    /** Who asks for inference waits longer than a verification does. */
+    private static final long EFFORT = 4 * Search.EFFORT;
+
     private final Progress progress;
     private final Reader reader;
     private final Prover prover;
@@ -55,7 +78,7 @@ public final class Inference {
 
     /** An inference that ends in a verification with these options. */
     public Inference(Options options, Progress progress, Reader reader) {
-        this.options = options;
+
         this.progress = progress;
         this.reader = reader;
         this.prover = new Prover(options.proving());
@@ -92,16 +115,14 @@ public final class Inference {
             return new Result(List.of(), 0, 0, 0, verifier.verify(protocol));
         }
         Session session = new Session(system, prover);
-        try (Workers workers = new Workers(options.threads(), progress::at)) {
-            Search.Found found = Search.run(
-                    protocol, Instances.of(protocol)::among, session, prover, ignored, workers, progress::at);
-            return new Result(
-                    found.statements(),
-                    found.candidates(),
-                    found.states(),
-                    found.counterexamples(),
-                    verified(protocol, kept, found.statements()));
-        }
+        Search.Found found =
+                Search.run(protocol, Instances.of(protocol)::among, session, prover, ignored, EFFORT, progress::at);
+        return new Result(
+                new Listed(found.statements(), found.ending() == Search.Ending.EXHAUSTED),
+                found.candidates(),
+                found.states(),
+                found.counterexamples(),
+                verified(protocol, kept, found.statements()));
     }
 
     private Report verified(Protocol<?> protocol, Predicate<String> kept, List<String> statements) {

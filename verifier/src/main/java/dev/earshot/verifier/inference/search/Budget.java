@@ -1,18 +1,22 @@
 package dev.earshot.verifier.inference.search;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * Counts the work of a search in the solver's units of effort. Work in Java is charged at fixed prices, so that the
  * search ends at the same point on every machine.
  */
 final class Budget {
-    /** Evaluating a candidate in one state. */
-    static final long EVALUATION = 60;
-    /** Making a candidate. */
-    static final long CANDIDATE = 100;
-    /** Translating a question for the solver. */
-    static final long QUESTION = 30_000;
+    /** Executing a round and evaluating the literals after it, for each process. */
+    static final long STATE = 100;
+    /** Putting a question to the solver of a small group. */
+    static final long QUESTION = 6_000;
+    /** Translating a sequent for the prover. */
+    static final long PROOF = 50_000;
+    /** So many tests of a clause in a view cost one unit. */
+    static final long TESTS_PER_UNIT = 10;
 
-    /** Ends a search whose budget is spent. */
+    /** Ends a search whose budget is spent, or that is cancelled. */
     static final class Spent extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -21,16 +25,30 @@ final class Budget {
         }
     }
 
-    private long left;
+    private final long units;
+    private final BooleanSupplier isCancelled;
+    private long limit;
+    private long spent;
 
-    Budget(long units) {
-        this.left = units;
+    Budget(long units, BooleanSupplier isCancelled) {
+        this.units = units;
+        this.limit = units;
+        this.isCancelled = isCancelled;
+    }
+
+    /** Keeps a quarter of what is left for later goals. */
+    void startGoal() {
+        limit = units - Math.max(0, units - spent) / 4;
+    }
+
+    long spent() {
+        return spent;
     }
 
     /** @throws Spent if there are not so many units left */
-    void spend(long units) {
-        left -= units;
-        if (left < 0) {
+    void spend(long more) {
+        spent += more;
+        if (spent > limit || isCancelled.getAsBoolean()) {
             throw new Spent();
         }
     }

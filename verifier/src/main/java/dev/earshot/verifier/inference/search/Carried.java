@@ -2,66 +2,97 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.walk.Choices;
-import dev.earshot.verifier.transition.Layout;
-import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * The integer fields that only carry inputs around. They are values, as those of a type variable are. Taken for counters
- * and timestamps, they give thousands of useless candidates.
+ * The integers and booleans that only carry inputs around. They are values, as those of a type variable are, and are
+ * compared with neither counters nor phases.
  */
 final class Carried {
-    private final Set<Function> functions = new HashSet<>();
+    private final Map<Function, Function> now = new HashMap<>();
+    /** The functions and constants that meet in one assignment or comparison; n stands for any arithmetic. */
+    private final List<Set<Object>> meetings = new ArrayList<>();
 
-    private Carried() {}
+    private final Set<Object> carried = new LinkedHashSet<>();
 
-    /** None if the code computes with an input, or compares one with anything but inputs. */
-    static Set<Function> of(TransitionSystem system) {
-        List<Map.Entry<Function, Term>> assignments = new ArrayList<>();
-        List<Layout.Update> updates = new ArrayList<>(system.initial().updates());
-        for (RoundRelation round : system.rounds()) {
-            updates.addAll(round.updates());
-            round.operators().forEach(operator -> assignments.add(Map.entry(operator.function(), operator.key())));
+    /** @param formulas of the code and the claims */
+    Carried(TransitionSystem system, List<Term> formulas) {
+        for (Tense tense : Tense.values()) {
+            system.functions().forEach(function -> now.put(tense.of(function), function));
         }
-        updates.forEach(update -> assignments.add(Map.entry(update.function(), update.value())));
-        Carried carried = new Carried();
+        formulas.forEach(formula -> Rewriting.visit(formula, this::notice));
         system.initial().input().stream()
                 .flatMap(input -> input.functions().stream())
-                .filter(input -> input.result() == Sort.INT)
-                .forEach(carried.functions::add);
-        for (int known = -1; known < carried.functions.size(); ) {
-            known = carried.functions.size();
-            assignments.stream()
-                    .filter(each -> each.getKey().result() == Sort.INT && carried.isInput(each.getValue()))
-                    .forEach(each -> carried.functions.add(each.getKey()));
+                .forEach(this::follow);
+    }
+
+    boolean contains(Function function) {
+        return carried.contains(now.getOrDefault(function, function));
+    }
+
+    /** The integers that stand in for an input, such as -1 for none. */
+    List<Term> sentinels() {
+        return carried.stream()
+                .filter(Literal.class::isInstance)
+                .map(Term.class::cast)
+                .filter(it -> it.sort() == Sort.INT)
+                .toList();
+    }
+
+    private void notice(Term term) {
+        if (term instanceof Apply apply && Landmarks.isComparison(apply)) {
+            Set<Object> met = new LinkedHashSet<>();
+            Set<Term> seen = new HashSet<>();
+            apply.arguments().forEach(side -> collect(side, met, seen));
+            meetings.add(met);
         }
-        return assignments.stream().anyMatch(each -> carried.computes(each.getValue())) ? Set.of() : carried.functions;
     }
 
-    private boolean isInput(Term term) {
-        return Choices.outcomes(term).stream()
-                .anyMatch(outcome -> outcome instanceof Apply apply
-                        && apply.symbol() instanceof Function function
-                        && functions.contains(function));
+    private void collect(Term term, Set<Object> met, Set<Term> seen) {
+        if (!seen.add(term)) {
+            return;
+        }
+        if (term instanceof Literal || term instanceof Var) {
+            met.add(term);
+        } else if (term instanceof Apply apply && apply.symbol() instanceof Function function) {
+            met.add(function.role() == Role.PARAMETER ? Function.N : now.getOrDefault(function, function));
+        } else if (term instanceof Apply apply && apply.is(Operator.ITE)) {
+            apply.arguments().subList(1, 3).forEach(branch -> collect(branch, met, seen));
+        } else if (term.sort() == Sort.INT) {
+            met.add(Function.N);
+            if (term instanceof Apply apply) {
+                apply.arguments().forEach(operand -> collect(operand, met, seen));
+            }
+        }
     }
 
-    private boolean computes(Term term) {
-        return Rewriting.contains(
-                term,
-                part -> part instanceof Apply apply
-                        && !apply.is(Operator.ITE)
-                        && apply.arguments().stream().anyMatch(this::isInput)
-                        && (apply.sort() != Sort.BOOL
-                                || !apply.arguments().stream().allMatch(this::isInput)));
+    private void follow(Function input) {
+        Set<Object> reached = new LinkedHashSet<>(List.of(input));
+        for (int known = 0; known < reached.size(); ) {
+            known = reached.size();
+            for (Set<Object> met : meetings) {
+                if (met.stream().anyMatch(each -> !(each instanceof Literal) && reached.contains(each))) {
+                    reached.addAll(met);
+                }
+            }
+        }
+        if (!reached.contains(Function.N)) {
+            carried.addAll(reached);
+        }
     }
 }

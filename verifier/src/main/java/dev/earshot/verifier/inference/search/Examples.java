@@ -2,161 +2,186 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.Global;
 import dev.earshot.specs.HeardOfSets;
-import dev.earshot.specs.Pid;
-import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.sampling.GuidedRuns;
 import dev.earshot.specs.sampling.Sampler;
-import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Term;
-import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import dev.earshot.verifier.validation.ExecutedStructure;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.EnumMap;
+import java.util.BitSet;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** States of executed runs: every invariant holds of them. */
 final class Examples {
-    /** Runs in each group, for a whole search. */
-    static final int MANY = 150;
-    /** The same for a short one. */
-    static final int FEW = 40;
-
     private static final int VALUES = 3;
-    /** Groups of more processes are sampled only where the constraints exclude the smaller ones. */
-    private static final int LARGEST = 5;
+    /** The rounds that a batch executes in the first group; the others get a quarter each. */
+    private static final int BATCH = 2_000;
+
+    private static final int MOST_BATCHES = 12;
+    private static final int MOST_INSTANCES = 6;
+
+    /** Ends a search when a run breaks a claim, which no invariant can mend. */
+    static final class Refuted extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        private Refuted() {
+            super("a run violates a claim", null, false, false);
+        }
+    }
 
     private final TransitionSystem system;
+    private final Grammar grammar;
     private final Budget budget;
-    /** By the place of the round that starts there. */
-    private final List<List<Structure>> states = new ArrayList<>();
+    private final List<Source<?>> sources = new ArrayList<>();
+    /** By the place of the round that starts there. Views are only appended. */
+    private final List<List<View>> views = new ArrayList<>();
 
-    private final Set<Candidate> tested = new HashSet<>();
-    private final Set<Term> coordinators = new LinkedHashSet<>();
-    private boolean isRefuted;
+    private final Set<Long> fingerprints = new HashSet<>();
+    private int states;
+    private int batches;
 
-    /** @param groups the smallest that the constraints allow */
-    <P extends RoundProcess<?, ?>> Examples(
-            Protocol<P> protocol,
-            IntFunction<List<Protocol<P>>> among,
-            TransitionSystem system,
-            List<Integer> groups,
-            int runs,
-            Budget budget) {
+    Examples(TransitionSystem system, Grammar grammar, Budget budget) {
         this.system = system;
+        this.grammar = grammar;
         this.budget = budget;
-        new Landmarks(protocol, system)
-                .coordinators.forEach(each -> coordinators.add(((Apply) each.term()).argument(0)));
-        system.rounds().forEach(round -> states.add(new ArrayList<>()));
-        Set<Integer> sizes = new TreeSet<>(groups);
-        sizes.add(LARGEST);
-        for (int n : sizes) {
-            List<Protocol<P>> instances = among.apply(n);
-            instances.forEach(instance -> sample(instance, n, 1 + runs / instances.size()));
-        }
-        states.forEach(each -> Collections.shuffle(each, new Random(0)));
+        system.rounds().forEach(round -> views.add(new ArrayList<>()));
     }
 
-    private <P extends RoundProcess<?, ?>> void sample(Protocol<P> protocol, int n, int runs) {
-        Set<String> seen = new HashSet<>();
-        try {
-            isRefuted |= Sampler.of(protocol, n)
+    /** Lets later batches run these instances among n processes, or some that are evenly spread among them. */
+    <P extends RoundProcess<?, ?>> void include(int n, List<Protocol<P>> instances) {
+        int rounds = sources.isEmpty() ? BATCH : n == 1 ? BATCH / 20 : BATCH / 4;
+        int taken = Math.min(MOST_INSTANCES, instances.size());
+        for (int i = 0; i < taken; i++) {
+            sources.add(new Source<>(
+                    instances.get(i * (instances.size() - 1) / Math.max(1, taken - 1)), n, rounds / taken));
+        }
+    }
+
+    /** Executes another batch of runs, unless the last one has shown nothing new. */
+    void extend() {
+        if (batches++ < MOST_BATCHES) {
+            sources.removeIf(source -> !source.findsMore());
+        }
+    }
+
+    int states() {
+        return states;
+    }
+
+    List<View> at(int round) {
+        return views.get(round);
+    }
+
+    /** Takes a state that was not executed for an example, as far as these literals go. */
+    void accept(int round, List<View> state, BitSet literals) {
+        state.forEach(view -> at(round).add(view.restrictedTo(literals)));
+    }
+
+    /** Uniformly random runs pass through good phases, and guided ones reach rare states. */
+    private final class Source<P extends RoundProcess<?, ?>> {
+        private final Protocol<P> protocol;
+        private final int n;
+        private final int rounds;
+        private @Nullable GuidedRuns<P> guided;
+        private int left;
+
+        Source(Protocol<P> protocol, int n, int rounds) {
+            this.protocol = protocol;
+            this.n = n;
+            this.rounds = rounds;
+        }
+
+        boolean findsMore() {
+            int known = fingerprints.size();
+            left = rounds;
+            for (Runnable kind : List.<Runnable>of(this::uniform, this::guided)) {
+                try {
+                    kind.run();
+                } catch (ProtocolException | IllegalArgumentException e) {
+                    // where runs cannot be made up, the solver's counterexamples do the same work more slowly
+
+                }
+            }
+            return fingerprints.size() > known;
+        }
+
+        private void uniform() {
+            if (Sampler.of(protocol, n)
                     .values(VALUES)
-                    .runs(runs)
-                    .sample(done -> true, run -> {
-                        if (seen.add(run.round() + Arrays.deepToString(run.values()))) {
-                            states.get(run.round() % states.size()).add(structure(run));
-                        }
-                    })
+                    .seed(batches)
+                    .sample(done -> 3 * left > 2 * rounds, this::observe)
                     .failure()
-                    .isPresent();
-        } catch (ProtocolException | IllegalArgumentException | ArithmeticException e) {
-            // where runs cannot be made up, the solver's counterexamples do the same work more slowly
-        }
-    }
-
-    /** Whether one of the runs breaks a claim, which no invariant can mend. */
-    boolean isRefuted() {
-        return isRefuted;
-    }
-
-    int size() {
-        return states.stream().mapToInt(List::size).sum();
-    }
-
-    /** Whether the candidate may hold at the start of the round; it loses the rounds at which an example breaks it. */
-    boolean allow(Candidate candidate, int round) {
-        if (!tested.contains(candidate)) {
-            if (!allow(candidate.term(), round)) {
-                candidate.rounds.clear(round);
-                return false;
-            }
-            tested.add(candidate);
-            IntStream.of(candidate.rounds.stream().toArray())
-                    .filter(other -> other != round && !allow(candidate.term(), other))
-                    .forEach(candidate.rounds::clear);
-        }
-        return candidate.rounds.get(round);
-    }
-
-    /** A state that breaks one formula breaks many like it, so it moves to the front. */
-    private boolean allow(Term formula, int round) {
-        List<Structure> all = states.get(round);
-        for (int i = 0; i < all.size(); i++) {
-            budget.spend(Budget.EVALUATION);
-            if (!Evaluator.holds(formula, all.get(i))) {
-                all.add(0, all.remove(i));
-                return false;
+                    .isPresent()) {
+                throw new Refuted();
             }
         }
-        return true;
-    }
 
-    private <P extends RoundProcess<?, ?>> Structure structure(Lockstep<P> run) {
-        List<P> processes = run.now().processes();
-        Map<Tense, List<List<Object>>> fields = new EnumMap<>(Tense.class);
-        fields.put(Tense.NOW, fields(run, run.now()));
-        fields.put(Tense.INITIAL, fields(run, run.initial()));
-        PidSet alive = PidSet.of(
-                processes.stream().filter(run.now()::alive).map(p -> p.id()).toArray(Pid[]::new));
-        Structure state = ExecutedStructure.of(
-                system,
-                new ExecutedStructure.Executed(
-                        run.protocol().parameters(),
-                        run.now().phase(),
-                        processes.get(0)::rotating,
-                        alive,
-                        HeardOfSets.silent(run.n()),
-                        fields));
-        Structure.Builder builder = state.toBuilder();
-        for (Term term : coordinators) {
-            Value.Int number = (Value.Int) Evaluator.evaluate(term, state);
-            Pid coordinator = processes.get(0).rotating((int) number.value());
-            builder.set(Vocabulary.COORDINATOR, List.of(number), new Value.Process(coordinator.index()));
+        private void guided() {
+            if (guided == null) {
+                guided = new GuidedRuns<>(protocol, n, protocol.spec().assumptions(), VALUES, 0);
+                guided.observe(this::observe);
+            }
+            Set<String> claims = system.claims().stream()
+                    .filter(it -> it.kind() != StatedClaim.Kind.REACHABLE)
+                    .map(StatedClaim::name)
+                    .collect(Collectors.toSet());
+            for (int run = 0; left-- > 0; run++) {
+                if (guided.run(claims, Math.max(12, 6 * views.size()), run % 4 == 0)
+                        .isPresent()) {
+                    throw new Refuted();
+                }
+            }
         }
-        return builder.build();
-    }
 
-    private static <P extends RoundProcess<?, ?>> List<List<Object>> fields(Lockstep<P> run, Global<P> state) {
-        return run.now().processes().stream()
-                .map(p -> Arrays.asList(run.protocol().fields().values(state.at(p))))
-                .toList();
+        private void observe(Lockstep<P> run) {
+            left--;
+            budget.spend(Budget.STATE * n);
+            List<List<Object>> now = fields(run, run.now());
+            List<List<Object>> initial = fields(run, run.initial());
+            P any = run.now().processes().get(0);
+            ExecutedStructure.Executed executed = new ExecutedStructure.Executed(
+                    protocol.parameters(),
+                    run.now().phase(),
+                    any::rotating,
+                    run.now().alive(),
+                    HeardOfSets.silent(n),
+                    new TreeMap<>(Map.of(Tense.NOW, now, Tense.INITIAL, initial)));
+            try {
+                Structure state = ExecutedStructure.of(system, executed).toBuilder()
+                        .computed(
+                                Vocabulary.COORDINATOR,
+                                at -> new Value.Process(any.rotating((int) ((Value.Int) at.get(0)).value())
+                                        .index()))
+                        .build();
+                int round = run.round() % views.size();
+                grammar.views(state).stream()
+                        .filter(view -> fingerprints.add(view.fingerprint() + round))
+                        .forEach(at(round)::add);
+                states++;
+            } catch (ArithmeticException e) {
+                // an input at the end of its range; other runs have smaller ones
+            }
+        }
+
+        private List<List<Object>> fields(Lockstep<P> run, Global<P> state) {
+            return run.now().processes().stream()
+                    .map(p -> Arrays.asList(protocol.fields().values(state.at(p))))
+                    .toList();
+        }
     }
 }

@@ -1,200 +1,223 @@
 package dev.earshot.verifier.inference.search;
 
-import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Apply;
-import dev.earshot.verifier.formula.Bind;
-import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.walk.Choices;
-import dev.earshot.verifier.formula.walk.TermMemo;
+import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.transition.RoundRelation;
 import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.stream.Stream;
 
-/**
- * The quantities that the code compares with, and that invariants may therefore use: thresholds, phase numbers,
- * coordinators.
- */
+/** What code and claims compare with, and invariants may therefore use: thresholds, phase numbers, coordinators. */
 final class Landmarks {
-    /** A Java expression repeats shared parts, so one with more nodes is not suggested. */
-    private static final int LARGEST_EXPRESSION = 200;
-
     /** Stands for the count in a threshold. */
-    private static final Term COUNT = Terms.apply(Function.of("|…|", List.of(), Sort.INT, Role.NAME));
+    private static final Var COUNT = Var.fresh("count", Sort.INT);
 
-    /** Numbers that fields are compared with. */
-    final Set<Quantity> bounds = new LinkedHashSet<>();
+    static final Term SOME = Terms.lt(Terms.integer(0), COUNT);
+    static final Term ALL = Terms.le(Terms.n(), COUNT);
 
-    final Set<Quantity> coordinators = new LinkedHashSet<>();
-    /** Conditions on the phase and the parameters. */
-    final Set<Formula> epochs = new LinkedHashSet<>();
+    /** Of larger constants, small groups and short runs say nothing. */
+    private static final int LARGEST_CONSTANT = 40;
 
-    private final Set<Apply> thresholds = new LinkedHashSet<>();
-    /** The Java of the constants; parameters are read of the process p. */
-    private final Map<Term, String> names = new HashMap<>(Map.of(Terms.n(), "g.n()", Vocabulary.phase(), "g.phase()"));
+    /** Numbers and processes that fields are compared with. */
+    final Set<Term> quantities = new LinkedHashSet<>();
+    /** The comparisons that are made, of the processes p and q. */
+    final Set<Term> tests = new LinkedHashSet<>();
+    /** Each says that a count is large. */
+    final Set<Term> thresholds = new LinkedHashSet<>(List.of(ALL, SOME));
 
-    Landmarks(Protocol<?> protocol, TransitionSystem system) {
-        Term phase = Vocabulary.phase();
-        Stream.of(phase, Terms.add(phase, Terms.integer(1)), Terms.integer(0)).forEach(this::bound);
-        Iterator<Function> symbols = system.parameters().iterator();
-        for (String parameter : protocol.parameters().keySet()) {
-            Term symbol = Terms.apply(symbols.next());
-            names.put(symbol, "p." + parameter);
-            bound(symbol);
-        }
+    final Set<Sort> ordered = new HashSet<>(Set.of(Sort.INT));
+    final Carried carried;
+
+    /** The fields that keep a value which all processes compute alike, such as the size of a quorum. */
+    final Map<Function, Term> constants = new LinkedHashMap<>();
+
+    private final StateParts parts;
+
+    Landmarks(TransitionSystem system, StateParts parts) {
+        this.parts = parts;
+        quantities.addAll(
+                List.of(Vocabulary.phase(), Terms.add(Vocabulary.phase(), Terms.integer(1)), Terms.integer(0)));
+        Premises premises = new Premises(system);
+        List<Term> formulas = new ArrayList<>(List.of(premises.initialState().formula()));
+        premises.given().forEach(given -> formulas.add(given.formula()));
+        system.rounds().forEach(round -> formulas.add(round.formula()));
+        Stream.concat(system.assumptions().stream(), system.claims().stream())
+                .filter(claim -> claim.kind() != StatedClaim.Kind.REACHABLE)
+                .forEach(claim -> claim.at().forEach(at -> formulas.add(at.formula())));
         for (RoundRelation round : system.rounds()) {
-            Rewriting.visit(round.formula(), this::notice);
-            round.updates().forEach(update -> assigned(update.value()));
-        }
-        system.initial().updates().forEach(update -> assigned(update.value()));
-        Stream.of(system.assumptions(), system.claims(), given(system))
-                .flatMap(List::stream)
-                .flatMap(claim -> claim.at().stream())
-                .forEach(at -> Rewriting.visit(at.formula(), this::notice));
-    }
-
-    private static List<StatedClaim> given(TransitionSystem system) {
-        return system.constraints().stream()
-                .filter(each -> Rewriting.functions(each.at().get(0).formula()).stream()
-                        .anyMatch(it -> it.role() == Role.INITIAL))
-                .toList();
-    }
-
-    /** That so many are enough, for each threshold of the code. */
-    List<Formula> quorums(Subject member, Formula condition) {
-        Quantity count = member.count(condition);
-        Map<Term, String> known = new HashMap<>(names);
-        known.put(COUNT, count.java());
-        List<Formula> quorums = new ArrayList<>();
-        for (Apply threshold : thresholds) {
-            String enough = java(threshold.argument(1), known).orElseThrow()
-                    + (threshold.is(Operator.LT) ? " > " : " >= ")
-                    + java(threshold.argument(0), known).orElseThrow();
-            Term term = Terms.rebuild(
-                    threshold.symbol(), List.of(threshold.argument(0), with(threshold.argument(1), count.term())));
-            quorums.add(new Formula.Atom(term, enough, "!(" + enough + ")", condition.size() + 2));
-        }
-        return quorums;
-    }
-
-    private static Term with(Term side, Term count) {
-        return with(side, count, new TermMemo<>());
-    }
-
-    private static Term with(Term side, Term count, TermMemo<Term> done) {
-        if (side.equals(COUNT)) {
-            return count;
-        }
-        return side instanceof Apply apply
-                ? done.of(
-                        side,
-                        any -> Terms.rebuild(
-                                apply.symbol(),
-                                apply.arguments().stream()
-                                        .map(part -> with(part, count, done))
-                                        .toList()))
-                : side;
-    }
-
-    private void bound(Term term) {
-        constant(term).ifPresent(bounds::add);
-    }
-
-    private void assigned(Term value) {
-        if (value.sort() == Sort.INT) {
-            Choices.outcomes(value).forEach(this::bound);
-        }
-    }
-
-    private void notice(Term part) {
-        if (!(part instanceof Apply apply)) {
-            return;
-        }
-        if (apply.is(Vocabulary.COORDINATOR)) {
-            constant(apply.argument(0))
-                    .ifPresent(number -> coordinators.add(new Quantity(
-                            apply,
-                            "p.rotating(" + number.java() + ")",
-                            Quantity.Style.OPERATORS,
-                            Formula.Junction.TRUE)));
-        } else if ((apply.is(Operator.LT) || apply.is(Operator.LE) || apply.is(Operator.EQ))
-                && apply.argument(0).sort() == Sort.INT) {
-            Optional<Quantity> left = constant(apply.argument(0));
-            Optional<Quantity> right = constant(apply.argument(1));
-            if (left.isPresent() && right.isPresent()) {
-                epochs.add(left.get().atMost(right.get()));
-                epochs.add(left.get().below(right.get()));
-            } else if (apply.arguments().stream().anyMatch(Landmarks::isField)) {
-                left.or(() -> right).ifPresent(bounds::add);
-            } else {
-                Term shape =
-                        Rewriting.rewrite(apply, it -> it instanceof Bind bind && bind.is(Binder.COUNT) ? COUNT : it);
-                threshold(shape);
-                threshold(Terms.not(shape));
+            for (MailboxOperator operator : round.operators()) {
+                formulas.add(operator.member());
+                if (operator.kind() == MailboxOperator.Kind.MIN || operator.kind() == MailboxOperator.Kind.MAX) {
+                    ordered.add(operator.key().sort());
+                }
             }
         }
+        system.initial().updates().stream()
+                .filter(it -> it.arguments().size() == 1
+                        && it.value().sort() == Sort.INT
+                        && isConstant(it.value())
+                        && isNeverWritten(it.function(), system))
+                .forEach(it -> constants.put(it.function(), it.value()));
+        constants.forEach((field, value) -> tests.add(Terms.eq(Terms.apply(field, Grammar.P), value)));
+        for (Term formula : formulas) {
+            Rewriting.visit(
+                    Rewriting.replace(
+                            formula, (function, at) -> constants.getOrDefault(function, Terms.apply(function, at))),
+                    this::notice);
+        }
+        if (system.speaksOf(Vocabulary.ALIVE)) {
+            Var process = Var.fresh("s", Sort.PID);
+            quantities.add(Terms.count(process, Terms.not(Terms.apply(Vocabulary.ALIVE, process))));
+            system.parameters().forEach(parameter -> quantities.add(Terms.apply(parameter)));
+        }
+        if (system.rounds().stream().anyMatch(round -> round.arrival().isPresent())) {
+            withoutLiars(system.parameters());
+        }
+        system.rounds().forEach(round -> premises.environment(round.index()).forEach(it -> formulas.add(it.formula())));
+        this.carried = new Carried(system, formulas);
     }
 
-    private static boolean isField(Term term) {
-        return term instanceof Apply apply
-                && apply.symbol() instanceof Function function
-                && (function.role() == Role.STATE || function.role() == Role.INITIAL);
+    private static boolean isNeverWritten(Function field, TransitionSystem system) {
+        return system.rounds().stream()
+                .flatMap(round -> round.updates().stream())
+                .filter(it -> it.function().equals(field))
+                .allMatch(it ->
+                        it.value().equals(Terms.apply(field, it.arguments().get(0))));
     }
 
-    /** Keeps a comparison that says that the count is large. */
+    static boolean isComparison(Apply apply) {
+        return apply.is(Operator.EQ) || apply.is(Operator.LT) || apply.is(Operator.LE);
+    }
+
+    /** That the count reaches the threshold. */
+    static Term reached(Term threshold, Term count) {
+        return Rewriting.substitute(threshold, COUNT, count);
+    }
+
+    /** Of the messages that reach a threshold, some parameter bounds those that are altered. */
+    private void withoutLiars(List<Function> parameters) {
+        for (Term threshold : thresholds.stream().skip(2).toList()) {
+            parameters.forEach(liars -> threshold(reached(threshold, Terms.add(COUNT, Terms.apply(liars)))));
+        }
+    }
+
+    private void notice(Term term) {
+        if (!(term instanceof Apply apply)) {
+            return;
+        }
+        if (apply.is(Vocabulary.COORDINATOR) || apply.is(Function.IN_TURN)) {
+            quantities.addAll(instances(apply));
+        }
+        if (!isComparison(apply)) {
+            return;
+        }
+        if (!apply.is(Operator.EQ)) {
+            ordered.add(apply.argument(0).sort());
+        }
+        if (apply.argument(0).sort() != Sort.INT) {
+            return;
+        }
+        if (!Rewriting.contains(apply, it -> it instanceof Apply choice && choice.is(Operator.ITE))) {
+            tests.addAll(instances(apply));
+        }
+        for (int side = 0; side < 2; side++) {
+            if (apply.argument(side) instanceof Apply field
+                    && field.symbol() instanceof Function function
+                    && constants.keySet().stream()
+                            .noneMatch(it -> field.is(Tense.INITIAL.of(it)) || field.is(Tense.AFTER.of(it)))
+                    && (function.role() != Role.PARAMETER || field.is(Vocabulary.PHASE))) {
+                Choices.outcomes(apply.argument(1 - side)).stream()
+                        .filter(Landmarks::isConstant)
+                        .forEach(it -> quantities.addAll(instances(it)));
+            }
+        }
+        if (!apply.is(Operator.EQ)) {
+            Term shape = Terms.rebuild(
+                    apply.symbol(),
+                    apply.arguments().stream().map(Landmarks::counted).toList());
+            threshold(shape);
+            threshold(Terms.not(shape));
+        }
+    }
+
+    /** A side of a comparison, where whatever varies is taken for a count. */
+    private static Term counted(Term side) {
+        if (isConstant(side)) {
+            return side;
+        }
+        return side instanceof Apply sum && (sum.is(Operator.ADD) || sum.is(Operator.MUL))
+                ? Terms.rebuild(
+                        sum.symbol(),
+                        sum.arguments().stream().map(Landmarks::counted).toList())
+                : COUNT;
+    }
+
+    private static boolean isConstant(Term term) {
+        return term.free().isEmpty()
+                && Rewriting.functions(term).stream()
+                        .allMatch(it ->
+                                it.role() == Role.PARAMETER && it.parameters().isEmpty());
+    }
+
     private void threshold(Term shape) {
         if (shape instanceof Apply apply
-                && (apply.is(Operator.LT) || apply.is(Operator.LE))
-                && constant(apply.argument(1)).isEmpty()
-                && constant(apply.argument(0)).isPresent()
-                && constant(with(apply.argument(1), Terms.n())).isPresent()) {
+                && isComparison(apply)
+                && isConstant(apply.argument(0))
+                && !isConstant(apply.argument(1))
+                && isSmall(apply)
+                && !Rewriting.functions(apply).contains(Vocabulary.PHASE)) {
             thresholds.add(apply);
         }
     }
 
-    private Optional<Quantity> constant(Term term) {
-        return java(term, names).map(java -> Quantity.number(term, java));
+    static boolean isSmall(Term term) {
+        return !Rewriting.contains(
+                term,
+                it -> it instanceof Literal number
+                        && (number.value() > LARGEST_CONSTANT || number.value() < -LARGEST_CONSTANT));
     }
 
-    /** The Java of a linear term over what has names; empty if it is none. */
-    private static Optional<String> java(Term term, Map<Term, String> names) {
-        if (term instanceof Literal literal) {
-            return Optional.of(literal.value() + (literal.value() == (int) literal.value() ? "" : "L"));
-        }
-        if (!(term instanceof Apply apply
-                && (apply.is(Operator.ADD) || apply.is(Operator.MUL) || apply.is(Operator.DIV)))) {
-            return Optional.ofNullable(names.get(term));
-        }
-        if (apply.size() > LARGEST_EXPRESSION) {
-            return Optional.empty();
-        }
-        StringJoiner text = new StringJoiner(apply.is(Operator.ADD) ? " + " : apply.is(Operator.MUL) ? " * " : " / ");
-        for (Term argument : apply.arguments()) {
-            Optional<String> java = java(argument, names);
-            if (java.isEmpty()) {
-                return java;
+    /** The term said of p and q in either order; nothing if an invariant cannot say it. */
+    private List<Term> instances(Term term) {
+        List<Var> free = new ArrayList<>();
+        Rewriting.visit(term, it -> {
+            if (it instanceof Var variable && term.free().contains(variable) && !free.contains(variable)) {
+                free.add(variable);
             }
-            boolean isBare = apply.is(Operator.ADD) || argument instanceof Literal || names.containsKey(argument);
-            text.add(isBare ? java.get() : "(" + java.get() + ")");
+        });
+        if (free.size() > 2
+                || free.stream().anyMatch(it -> it.sort() != Sort.PID)
+                || !isSmall(term)
+                || JavaText.of(term, parts, free).isEmpty()) {
+            return List.of();
         }
-        return Optional.of(text.toString().replace("+ -", "- "));
+        List<Term> instances = new ArrayList<>();
+        for (List<Var> order : List.of(List.of(Grammar.P, Grammar.Q), List.of(Grammar.Q, Grammar.P))) {
+            Map<Var, Term> renamed = new HashMap<>();
+            free.forEach(variable -> renamed.put(variable, order.get(renamed.size())));
+            instances.add(Rewriting.substitute(term, renamed));
+        }
+        return instances;
     }
 }

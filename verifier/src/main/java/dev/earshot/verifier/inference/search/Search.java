@@ -2,36 +2,110 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
-import java.util.HashSet;
+import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The whole search for the invariants that a protocol lacks. Its result is not trusted. */
 public final class Search {
-    /** A search ends after so many counterexamples to induction. */
-    public static final int COUNTEREXAMPLES = 2_000;
+    /** The usual budget, in units of effort. */
+    public static final long EFFORT = 120_000_000;
+
+    /** In smaller groups no quorum differs from all processes. */
+    private static final int FIRST_GROUP = 3;
+
+    /** Why a search has ended. */
+    public enum Ending {
+        /** All obligations that lacked an invariant are proved. */
+        PROVED,
+        /** No lemmas were found for a goal. */
+        STUCK,
+        /** The budget is spent. */
+        EXHAUSTED,
+        /** A sampled run violates a claim. */
+        REFUTED,
+        /** The prover was cancelled. */
+        CANCELLED
+    }
+
+    /** An invariant, and its Java for the body of {@code specify(Spec spec)}. */
+    public record Invariant(StatedClaim claim, String statement) {}
+
+    /**
+     * The first goal that stays open.
+     *
+     * @param claim the name of the author's claim
+     * @param system with the inferred invariants; if the claim is a property, it is an invariant here
+     * @param obligation of that system
+     * @param step a counterexample to it, if small groups have one
+     */
+    public record Open(String claim, TransitionSystem system, Obligation obligation, Optional<Structure> step) {}
 
     /**
      * What was found.
      *
-     * @param statements Java for the body of {@code specify(Spec spec)}, one invariant each
-     * @param candidates how many formulas the templates gave
+     * @param invariants their own obligations were proved for all n
+     * @param closed the names of the obligations that were proved with them
+     * @param candidates how many clauses were considered
      * @param states how many states of executed runs these were tried on
      * @param counterexamples how many counterexamples to induction chose among them
      */
-    public record Found(List<String> statements, int candidates, int states, int counterexamples) {}
+    public record Found(
+            Ending ending,
+            List<Invariant> invariants,
+            Set<String> closed,
+            Optional<Open> open,
+            int candidates,
+            int states,
+            int counterexamples,
+            long effort) {
+        /** The Java of the invariants. */
+        public List<String> statements() {
+            return invariants.stream().map(Invariant::statement).toList();
+        }
 
-    private Search() {}
+        /** The system with the invariants, as ones that the author did not state. */
+        public TransitionSystem addedTo(TransitionSystem system) {
+            return system.withFound(invariants.stream().map(Invariant::claim).toList());
+        }
+    }
+
+    private final Induction induction;
+    private final ProofGraph graph;
+    private final Budget budget;
+    private final Set<String> closed = new LinkedHashSet<>();
+    private final List<Obligation> failed = new ArrayList<>();
+
+    private Search(Induction induction, ProofGraph graph, Budget budget) {
+        this.induction = induction;
+        this.graph = graph;
+        this.budget = budget;
+    }
 
     /**
-     * Invariants that carry as many claims as any can; none if a sampled run breaks a claim.
+     * Invariants that carry as many claims as possible. The result depends on the arguments alone.
      *
      * @param instances the protocol with the parameters that are allowed among so many processes
-     * @param reserved names that the statements must not have, besides those that the system states
+     * @param reserved names that the invariants must not have, besides those that the system states
+     * @param effort the budget; the last question to the solver may exceed it
      */
     public static <P extends RoundProcess<?, ?>> Found run(
             Protocol<P> protocol,
@@ -39,20 +113,125 @@ public final class Search {
             Session session,
             Prover prover,
             Set<String> reserved,
-            Workers workers,
+            long effort,
             Workers.Told progress) {
-        Budget unlimited = new Budget(Long.MAX_VALUE);
-        List<Integer> groups = session.groups().allowed();
-        Examples examples = new Examples(protocol, instances, session.system(), groups, Examples.MANY, unlimited);
-        if (examples.isRefuted()) {
-            return new Found(List.of(), 0, examples.size(), 0);
+        TransitionSystem system = session.system();
+        Budget budget = new Budget(effort, prover::isCancelled);
+        StateParts parts = new StateParts(protocol, system);
+        Grammar grammar = DeepStack.call(() -> new Grammar(system, parts));
+        Map<Integer, List<Protocol<P>>> made = new HashMap<>();
+        IntFunction<List<Protocol<P>>> among = n -> made.computeIfAbsent(n, instances::apply);
+        List<Integer> groups = groups(session, among);
+        Examples examples = new Examples(system, grammar, budget);
+        Stream.concat(groups.stream(), Stream.of(1, 2, 4, 5))
+                .distinct()
+                .forEach(n -> examples.include(n, among.apply(n)));
+        try (Induction induction = new Induction(session, prover, groups, budget)) {
+            Supporter supporter = new Supporter(grammar, examples, induction, budget);
+            ProofGraph graph = new ProofGraph(induction, examples, supporter, progress);
+            Search search = new Search(induction, graph, budget);
+            Ending ending = groups.isEmpty() ? Ending.STUCK : search.pursueAll();
+            if (prover.isCancelled() || ending == Ending.REFUTED) {
+                return new Found(
+                        prover.isCancelled() ? Ending.CANCELLED : ending,
+                        List.of(),
+                        Set.of(),
+                        Optional.empty(),
+                        0,
+                        examples.states(),
+                        0,
+                        budget.spent());
+            }
+            Set<String> taken = FoundNames.taken(system);
+            taken.addAll(reserved);
+            List<Invariant> invariants = new Statements(protocol, parts, taken).of(graph.proved());
+            TransitionSystem stronger =
+                    system.withFound(invariants.stream().map(Invariant::claim).toList());
+            Optional<Open> open = search.failed.stream()
+                    .findFirst()
+                    .map(it -> OpenGoal.of(it, stronger, graph::believed, prover, groups));
+            return new Found(
+                    ending,
+                    invariants,
+                    search.closed,
+                    open,
+                    supporter.candidates(),
+                    examples.states(),
+                    supporter.counterexamples(),
+                    budget.spent());
         }
-        List<Candidate> candidates = Templates.of(protocol, session.system());
-        InductionCheck induction = new InductionCheck(session.system(), prover, groups, unlimited);
-        Strengthening search = new Strengthening(session, induction, examples, candidates, progress, unlimited);
-        Set<String> taken = new HashSet<>(session.system().stated());
-        taken.addAll(reserved);
-        List<String> statements = Statements.of(protocol, taken, search.run(workers));
-        return new Found(statements, candidates.size(), examples.size(), search.counterexamples());
+    }
+
+    /** Two small groups. If possible, the first allows every parameter to be positive, so that it has faults. */
+    private static <P extends RoundProcess<?, ?>> List<Integer> groups(
+            Session session, IntFunction<List<Protocol<P>>> among) {
+        List<Integer> allowed = session.groups().allowed().stream()
+                .filter(n -> n <= View.LARGEST_GROUP)
+                .toList();
+        Stream<Integer> faulty = IntStream.rangeClosed(FIRST_GROUP, View.LARGEST_GROUP - 1)
+                .boxed()
+                .filter(n ->
+                        among.apply(n).stream().anyMatch(it -> !it.parameters().containsValue(0)))
+                .findFirst()
+                .stream();
+        return Stream.concat(faulty, allowed.stream().sorted(Comparator.comparing(n -> n < FIRST_GROUP)))
+                .distinct()
+                .limit(2)
+                .toList();
+    }
+
+    private Ending pursueAll() {
+        Ending ending = Ending.PROVED;
+        for (Induction.Wanted wanted : induction.wanted.stream()
+                .sorted(Comparator.comparingInt(Search::rank))
+                .toList()) {
+            Obligation obligation = wanted.obligation();
+            if (failed.stream().anyMatch(it -> it.claim().equals(obligation.claim()))) {
+                continue;
+            }
+            budget.startGoal();
+            try {
+                if (!pursue(wanted)) {
+                    failed.add(obligation);
+                    ending = ending == Ending.PROVED ? Ending.STUCK : ending;
+                }
+            } catch (Budget.Spent e) {
+                failed.add(obligation);
+                ending = ending == Ending.PROVED ? Ending.EXHAUSTED : ending;
+            } catch (Examples.Refuted e) {
+                return Ending.REFUTED;
+            }
+        }
+        return ending;
+    }
+
+    /** What all proofs rest on comes first, then safety. */
+    private static int rank(Induction.Wanted wanted) {
+        return switch (wanted.obligation().kind()) {
+            case INITIAL, KEPT, DEFINED -> 0;
+            case FOLLOWS -> 1;
+            case STEP, ENFORCED -> 2;
+            case IN_RANGE, LINK, POSSIBLE -> 3;
+        };
+    }
+
+    /** Whether the obligation needs no lemma, or has got some. */
+    private boolean pursue(Induction.Wanted wanted) {
+        Obligation obligation = wanted.obligation();
+        List<Goal> ways = wanted.ways();
+        if (ways.stream()
+                .anyMatch(way -> obligation.kind() == Obligation.Kind.IN_RANGE
+                        ? induction.isEvident(way, List.of())
+                        : induction.check(way, List.of()).counterexample().isEmpty()
+                                && (induction.isEvident(way, List.of()) || !induction.failsInAnotherGroup(way)))) {
+            return true;
+        }
+        boolean isClosed = ways.stream()
+                .filter(way -> Obligations.smallestGroup(way.sequent) == 1)
+                .anyMatch(way -> graph.close(way, obligation));
+        if (isClosed) {
+            closed.add(obligation.name());
+        }
+        return isClosed;
     }
 }

@@ -1,59 +1,96 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.types.ObjectClass;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 
-/**
- * The state of one process, taken apart: what is true or false of it, and what can be compared. Sealed types and sets
- * are left out.
- */
+/** The functions of the state that a claim can name, each with its Java and the condition under which it exists. */
 public final class StateParts {
-    final List<Formula> flags = new ArrayList<>();
-    final List<Quantity> quantities = new ArrayList<>();
+    private static final Var OWNER = Var.fresh("p", Sort.PID);
+
+    /**
+     * One function of the state.
+     *
+     * @param path its Java, with an at sign for the process and # for the key
+     * @param type as declared
+     * @param arguments the process, and the key if the part is in a set or map
+     * @param guard over the arguments; where it is false, the Java throws
+     */
+    record Part(Function function, String path, Class<?> type, Tense tense, List<Var> arguments, Term guard) {
+        boolean isSet() {
+            return type == PidSet.class || type == Set.class;
+        }
+
+        Term guardAt(List<Term> given) {
+            Map<Var, Term> values = new HashMap<>();
+            for (int i = 0; i < given.size(); i++) {
+                values.put(arguments.get(i), given.get(i));
+            }
+            return Rewriting.substitute(guard, values);
+        }
+    }
 
     private final Class<?> type;
-    private final Subject subject;
-    private final Set<Function> carried;
+    private final Map<Function, Part> parts = new LinkedHashMap<>();
+    private final Map<Term, Class<?>> cases = new HashMap<>();
 
-    /** @param carried see {@link Carried} */
-    StateParts(Protocol<?> protocol, TransitionSystem system, Set<Function> carried, Subject subject) {
-        this.carried = carried;
+    /** The initial value of a field is a part only if the specification speaks of it. */
+    StateParts(Protocol<?> protocol, TransitionSystem system) {
         this.type = protocol.type();
-        this.subject = subject;
-        for (int i = 0; i < system.variables().size(); i++) {
-            Field field = protocol.fields().fields().get(i);
-            Layout layout = system.variables().get(i).layout();
-            if (field.getDeclaringClass() == DecidingProcess.class && layout instanceof Layout.Maybe decision) {
-                Formula decided = Formula.flag(value(decision.present()), subject.java() + ".decided()");
-                flags.add(decided);
-                add(decision.content(), subject.java() + ".decision()", decided);
-            } else if (isVisible(field, type)) {
-                add(layout, subject.java() + "." + field.getName(), Formula.Junction.TRUE);
+        for (Tense tense : List.of(Tense.NOW, Tense.INITIAL)) {
+            for (int i = 0; i < system.variables().size(); i++) {
+                Field field = protocol.fields().fields().get(i);
+                Layout layout = system.variables().get(i).layout();
+                if (tense == Tense.INITIAL
+                        && layout.functions().stream().map(tense::of).noneMatch(system::speaksOf)) {
+                    continue;
+                }
+                Place place = new Place(tense, List.of(OWNER), Literal.TRUE);
+                if (field.getDeclaringClass() == DecidingProcess.class && layout instanceof Layout.Maybe decision) {
+                    Term decided = add(decision.present(), "@.decided()", boolean.class, place);
+                    walk(decision.content(), "@.decision()", place.where(decided));
+                } else if (isVisible(field)) {
+                    walk(layout, "@." + field.getName(), place);
+                }
             }
         }
     }
 
-    /** Whether claims that are nested in the class can name the field. */
-    static boolean isVisible(Field field, Class<?> from) {
-        Class<?> owner = field.getDeclaringClass();
-        int modifiers = field.getModifiers();
-        return owner == from
-                || Modifier.isPublic(modifiers)
-                || (!Modifier.isPrivate(modifiers) && owner.getPackageName().equals(from.getPackageName()));
+    private record Place(Tense tense, List<Var> arguments, Term guard) {
+        Place where(Term condition) {
+            return new Place(tense, arguments, Terms.and(guard, condition));
+        }
+
+        Place keyed(Sort key) {
+            return new Place(tense, List.of(OWNER, Var.fresh("k", key)), guard);
+        }
     }
 
     /** What code in the package of the algorithm calls a class. */
@@ -63,62 +100,120 @@ public final class StateParts {
         return !home.isEmpty() && named.getPackageName().equals(home) ? name.substring(home.length() + 1) : name;
     }
 
-    private Term value(Function function) {
-        return Terms.apply(subject.moment().of(function), subject.pid());
+    String name(Class<?> named) {
+        return name(named, type);
     }
 
-    private void add(Layout layout, String java, Formula guard) {
+    Collection<Part> all() {
+        return parts.values();
+    }
+
+    /** The part that the term reads, if it is just that. */
+    Optional<Part> of(Term term) {
+        return term instanceof Apply apply && apply.symbol() instanceof Function function
+                ? Optional.ofNullable(parts.get(function))
+                : Optional.empty();
+    }
+
+    /** The case of a sealed type that a constant stands for. */
+    Optional<Class<?>> caseOf(Term constant) {
+        return Optional.ofNullable(cases.get(constant));
+    }
+
+    /** That all parts exist which the term reads of its free variables. */
+    Term guard(Term term) {
+        List<Term> guards = new ArrayList<>();
+        if (term instanceof Apply apply) {
+            apply.arguments().forEach(argument -> guards.add(guard(argument)));
+            of(term).ifPresent(part -> guards.add(part.guardAt(apply.arguments())));
+        } else if (term instanceof Bind bind) {
+            Clause.operands(guard(bind.body()), Operator.AND).stream()
+                    .filter(each -> term.free().containsAll(each.free()))
+                    .forEach(guards::add);
+        }
+        return Terms.and(guards);
+    }
+
+    private boolean isVisible(Field field) {
+        Class<?> owner = field.getDeclaringClass();
+        int modifiers = field.getModifiers();
+        return owner.isNestmateOf(type)
+                || Modifier.isPublic(modifiers)
+                || (!Modifier.isPrivate(modifiers) && owner.getPackageName().equals(type.getPackageName()));
+    }
+
+    private Term add(Function now, String path, Class<?> declared, Place place) {
+        Function function = place.tense().of(now);
+        parts.put(function, new Part(function, path, declared, place.tense(), place.arguments(), place.guard()));
+        return Terms.apply(function, List.<Term>copyOf(place.arguments()));
+    }
+
+    private void walk(Layout layout, String path, Place place) {
         if (layout instanceof Layout.Plain plain) {
-            addPlain(plain, java, guard);
+            add(plain.function(), path, plain.type(), place);
         } else if (layout instanceof Layout.Maybe maybe) {
-            Term present = value(maybe.present());
-            Formula there = Formula.and(
-                    guard,
-                    maybe.optional()
-                            ? new Formula.Atom(present, java + ".isPresent()", java + ".isEmpty()", 1)
-                            : new Formula.Atom(present, java + " != null", java + " == null", 1));
-            flags.add(there);
-            add(maybe.content(), maybe.optional() ? java + ".get()" : java, there);
-        } else if (layout instanceof Layout.Product product && product.type().isRecord()) {
-            for (int i = 0; i < product.components().size(); i++) {
-                String component = product.type().getRecordComponents()[i].getName();
-                add(product.components().get(i), java + "." + component + "()", guard);
+            Term present =
+                    add(maybe.present(), path + (maybe.optional() ? ".isPresent()" : " != null"), boolean.class, place);
+            walk(maybe.content(), maybe.optional() ? path + ".get()" : path, place.where(present));
+        } else if (layout instanceof Layout.Product product) {
+            product(product, path, place);
+        } else if (layout instanceof Layout.Choice choice) {
+            Term kind = add(choice.kind(), path, Object.class, place);
+            for (Layout.Case each : choice.cases()) {
+                Term constant = Terms.constant(
+                        (Sort.Enumeration) kind.sort(), each.type().getSimpleName());
+                cases.put(constant, each.type());
+                walk(
+                        each.layout(),
+                        "((" + name(each.type()) + ") " + path + ")",
+                        place.where(Terms.eq(kind, constant)));
+            }
+        } else if (place.arguments().size() == 1) {
+            collection(layout, path, place);
+        }
+    }
+
+    private void product(Layout.Product product, String path, Place place) {
+        Class<?> whole = product.type();
+        for (int i = 0; i < product.components().size(); i++) {
+            Layout component = product.components().get(i);
+            if (whole.isRecord()) {
+                walk(component, path + "." + whole.getRecordComponents()[i].getName() + "()", place);
+            } else if (whole == OptionalInt.class || whole == OptionalLong.class) {
+                if (component instanceof Layout.Maybe maybe) {
+                    Term present = add(maybe.present(), path + ".isPresent()", boolean.class, place);
+                    if (maybe.content() instanceof Layout.Plain number) {
+                        boolean isInt = whole == OptionalInt.class;
+                        add(
+                                number.function(),
+                                path + (isInt ? ".getAsInt()" : ".getAsLong()"),
+                                isInt ? int.class : long.class,
+                                place.where(present));
+                    }
+                }
+            } else if (!ObjectClass.isOfJdk(whole)
+                    && isVisible(ObjectClass.of(whole).fields().get(i))) {
+                walk(
+                        component,
+                        path + "." + ObjectClass.of(whole).fields().get(i).getName(),
+                        place);
             }
         }
     }
 
-    private void addPlain(Layout.Plain plain, String java, Formula guard) {
-        Term term = value(plain.function());
-        Class<?> declared = plain.type();
-        quantities.add(
-                new Quantity(term, java, style(term.sort(), declared), guard, carried.contains(plain.function())));
-        if (term.sort() == Sort.BOOL) {
-            flags.add(Formula.and(guard, Formula.flag(term, java)));
-            flags.add(Formula.and(guard, Formula.flag(term, java).not()));
-        } else if (term.sort() instanceof Sort.Enumeration sort) {
-            for (String constant : sort.constants()) {
-                Term is = Terms.eq(term, Terms.constant(sort, constant));
-                flags.add(Formula.and(
-                        guard,
-                        constant.startsWith("\"")
-                                ? Formula.flag(is, constant + ".equals(" + java + ")")
-                                : Formula.comparison(is, java, "==", name(declared, type) + "." + constant)));
-            }
+    private void collection(Layout layout, String path, Place place) {
+        if (layout instanceof Layout.Members members) {
+            add(members.function(), path + ".contains(#)", PidSet.class, place.keyed(Sort.PID));
+        } else if (layout instanceof Layout.Table table) {
+            walk(table.content(), path + ".get(#)", place.keyed(Sort.PID));
+        } else if (layout instanceof Layout.Keyed keyed
+                && !keyed.origin().isIndexed()
+                && keyed.key() instanceof Layout.Plain key) {
+            Place entry = place.keyed(key.function().result());
+            Term has = keyed.content().isPresent()
+                    ? add(keyed.extent(), path + ".containsKey(#)", boolean.class, entry)
+                    : add(keyed.extent(), path + ".contains(#)", Set.class, entry);
+            keyed.content().ifPresent(content -> walk(content, path + ".get(#)", entry.where(has)));
         }
-    }
-
-    private Quantity.Style style(Sort sort, Class<?> declared) {
-        if (declared.isPrimitive() || declared.isEnum() || sort == Sort.PID) {
-            return Quantity.Style.OPERATORS;
-        }
-        if (declared == BigInteger.class || declared == String.class) {
-            return Quantity.Style.COMPARE_TO;
-        }
-        if (sort == Sort.INT || sort == Sort.BOOL) {
-            return Quantity.Style.BOXED;
-        }
-        boolean isComparable = Arrays.stream(type.getTypeParameters())
-                .allMatch(variable -> variable.getBounds()[0].getTypeName().startsWith(Comparable.class.getName()));
-        return isComparable ? Quantity.Style.COMPARE_TO : Quantity.Style.EQUALS;
     }
 }

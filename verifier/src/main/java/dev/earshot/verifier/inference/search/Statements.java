@@ -1,74 +1,98 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.lockstep.Protocol;
-import java.lang.reflect.Field;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Writes invariants as the statements of a specification. */
+/** Turns lemmas into named invariants, and into the statements of a specification. */
 final class Statements {
-    private static final Pattern MEMBER = Pattern.compile("\\.(\\w+)");
+    static final CodePlace PLACE = new CodePlace("inferred", 0);
 
-    private Statements() {}
+    private final Protocol<?> protocol;
+    private final StateParts parts;
+    private final Set<String> taken;
 
-    /** One statement each, named after its template and its fields, and unlike all that the protocol states. */
-    static List<String> of(Protocol<?> protocol, Set<String> taken, List<Candidate> invariants) {
-        Set<String> names = new HashSet<>(taken);
-        List<String> statements = new ArrayList<>();
-        for (Candidate each : invariants) {
-            String name = name(protocol, each);
-            String unique = name;
-            for (int i = 2; !names.add(unique); i++) {
-                unique = name + " (" + i + ")";
-            }
-            statements.add("spec.invariant(\"" + unique + "\",\n        " + rest(protocol, each) + ";");
-        }
-        return statements;
+    /** @param taken names that the invariants must not have */
+    Statements(Protocol<?> protocol, StateParts parts, Set<String> taken) {
+        this.protocol = protocol;
+        this.parts = parts;
+        this.taken = new HashSet<>(taken);
     }
 
-    private static String name(Protocol<?> protocol, Candidate invariant) {
-        Set<String> fields =
-                protocol.fields().fields().stream().map(Field::getName).collect(Collectors.toSet());
-        return MEMBER.matcher(invariant.formula.java())
-                .results()
-                .map(found ->
-                        found.group(1).equals("decided") && !fields.contains("decided") ? "decision" : found.group(1))
-                .filter(member -> fields.contains(member) || member.equals("alive") || member.equals("phase"))
-                .distinct()
-                .collect(Collectors.joining(", ", invariant.template + ": ", ""));
+    static boolean speaksOfStart(Term formula) {
+        return Rewriting.functions(formula).stream().anyMatch(function -> function.role() == Role.INITIAL);
     }
 
-    private static String rest(Protocol<?> protocol, Candidate invariant) {
+    /** One invariant for all rounds at which a lemma reads alike. */
+    List<Search.Invariant> of(List<Lemma.At> lemmas) {
+        Map<List<Object>, List<Lemma.At>> alike = new LinkedHashMap<>();
+        lemmas.forEach(each -> alike.computeIfAbsent(
+                        List.of(each.lemma(), JavaText.of(each.term(), parts, List.of())), any -> new ArrayList<>())
+                .add(each));
+        return alike.values().stream().map(this::invariant).toList();
+    }
+
+    private Search.Invariant invariant(List<Lemma.At> readings) {
+        Term term = readings.get(0).term();
+        Optional<StatedClaim> property = readings.get(0).lemma().property;
+        String name = FoundNames.unused(
+                property.map(it -> it.name() + " is kept").orElseGet(() -> Names.of(term, parts)), taken);
+        StatedClaim claim = new StatedClaim(
+                speaksOfStart(term) ? StatedClaim.Kind.INVARIANT_SINCE_START : StatedClaim.Kind.INVARIANT,
+                name,
+                PLACE,
+                readings.stream()
+                        .sorted(Comparator.comparingInt(Lemma.At::round))
+                        .map(it -> new StatedClaim.At(it.round(), it.term(), List.of()))
+                        .toList());
+        return new Search.Invariant(
+                claim,
+                JavaText.of(term, parts, List.of())
+                        .map(java -> "spec.invariant(" + quoted(name) + ",\n        "
+                                + (speaksOfStart(term) ? "(init, g) -> " : "g -> ") + atItsRounds(claim, java) + ";")
+                        .orElseGet(() -> "// state "
+                                + quoted(property.map(StatedClaim::name).orElse(name)) + " with spec.invariant"));
+    }
+
+    private static String quoted(String name) {
+        return '"' + name.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
+    }
+
+    private String atItsRounds(StatedClaim claim, String java) {
         List<Class<?>> rounds = protocol.rounds();
-        String head = invariant.speaksOfStart() ? "(init, g) -> " : "g -> ";
-        String body = invariant.formula.java() + ")";
-        if (invariant.rounds.cardinality() == rounds.size()) {
-            return head + body;
+        if (claim.at().size() == rounds.size()) {
+            return java + ")";
         }
-        boolean haveNames = rounds.stream()
+        if (rounds.stream()
                         .map(Class::getCanonicalName)
                         .filter(Objects::nonNull)
                         .distinct()
                         .count()
-                == rounds.size();
-        if (haveNames) {
-            return head
-                    + body
-                    + IntStream.range(0, rounds.size())
-                            .filter(round -> invariant.rounds.get((round + 1) % rounds.size()))
-                            .mapToObj(round -> StateParts.name(rounds.get(round), protocol.type()) + ".class")
-                            .collect(Collectors.joining(", ", "\n        .after(", ")"));
+                == rounds.size()) {
+            return IntStream.range(0, rounds.size())
+                    .filter(round -> claim.at((round + 1) % rounds.size()).isPresent())
+                    .mapToObj(round -> parts.name(rounds.get(round)) + ".class")
+                    .collect(Collectors.joining(", ", java + ")\n        .after(", ")"));
         }
         return IntStream.range(0, rounds.size())
-                .filter(round -> !invariant.rounds.get(round))
+                .filter(round -> claim.at(round).isEmpty())
                 .mapToObj(round ->
                         "g.round() == " + rounds.size() + " * g.phase()" + (round == 0 ? "" : " + " + round) + " || ")
-                .collect(Collectors.joining("", head, body));
+                .collect(Collectors.joining("", "", (java.contains(" ? ") ? "(" + java + ")" : java) + ")"));
     }
 }

@@ -59,21 +59,31 @@ class CarriedTest {
         return Reader.create().read(protocol(version)).orElseThrow();
     }
 
+    private static List<String> carried(int version) {
+        TransitionSystem system = read(version);
+        Carried carried = new Landmarks(system, new StateParts(protocol(version), system)).carried;
+        return system.functions().stream()
+                .filter(carried::contains)
+                .map(Function::name)
+                .toList();
+    }
+
     @Test
     void fields_that_hold_inputs_are_never_compared_with_phases() {
-        assertThat(Carried.of(read(0)))
-                .extracting(Function::name)
-                .contains("x", "decision.value")
-                .doesNotContain("ts");
-        assertThat(Templates.of(protocol(0), read(0)))
-                .extracting(candidate -> candidate.formula.java())
+        TransitionSystem system = read(0);
+        StateParts parts = new StateParts(protocol(0), system);
+
+        assertThat(carried(0)).containsExactlyInAnyOrder("x", "decision.value");
+        assertThat(new Grammar(system, parts).literals)
+                .extracting(literal -> JavaText.of(literal.term(), parts, List.of(Grammar.P, Grammar.Q))
+                        .orElseThrow())
                 .anyMatch(java -> java.contains("p.ts <= g.phase()"))
                 .noneMatch(java -> java.contains("p.x <= g.phase()"));
     }
 
     @Test
     void inputs_are_numbers_where_the_code_compares_them_with_others_or_computes() {
-        assertThat(Carried.of(read(1))).isEmpty();
-        assertThat(Carried.of(read(2))).isEmpty();
+        assertThat(carried(1)).isEmpty();
+        assertThat(carried(2)).isEmpty();
     }
 }

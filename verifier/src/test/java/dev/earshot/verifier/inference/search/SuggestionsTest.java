@@ -66,7 +66,7 @@ class SuggestionsTest {
     void the_missing_invariant_is_given_as_java() {
         assertThat(suggested(g -> g.forAll(p -> !p.done || p.heard), Suggestions.EFFORT))
                 .containsExactly("""
-                        spec.invariant("state: ready, heard",
+                        spec.invariant("if ready, heard",
                                 g -> g.forAll(p -> !p.ready || p.heard));""");
     }
 

@@ -1,0 +1,52 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.verifier.formula.Sequent;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A node of the proof graph: a sequent, and the lemmas from which it seems to follow. */
+final class Goal {
+    /** Stands for the round of a goal about the initial state, where no lemma is assumed. */
+    static final int START = -1;
+
+    /** At whose start lemmas may be assumed. */
+    final int round;
+
+    final Sequent sequent;
+    /** What it establishes; nothing if it is an obligation of the author's. */
+    final Optional<Lemma.At> keeps;
+    /** The groups in which it must have no counterexample. */
+    final Set<Integer> groups;
+    /** Lemmas from which small groups follow it, and the prover does not. */
+    final Set<Lemma> unhelpful = new HashSet<>();
+
+    /** How far it has come. */
+    enum Status {
+        OPEN,
+        SUPPORTED,
+        PROVED
+    }
+
+    Status status = Status.OPEN;
+    List<Lemma.At> support = List.of();
+
+    Goal(int round, Sequent sequent, Optional<Lemma.At> keeps, List<Integer> groups) {
+        this.round = round;
+        this.sequent = sequent;
+        this.keeps = keeps;
+        this.groups = new LinkedHashSet<>(groups.stream().limit(1).toList());
+    }
+
+    /** Whether the author has claimed it, so that no other can take its place. */
+    boolean isClaimed() {
+        return keeps.map(it -> it.lemma().property.isPresent()).orElse(true);
+    }
+
+    void reopen() {
+        status = Status.OPEN;
+        support = List.of();
+    }
+}

@@ -1,0 +1,308 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Obligations;
+import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.session.Session;
+import dev.earshot.verifier.smt.GroupSolver;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.Tense;
+import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.Vocabulary;
+import dev.earshot.verifier.transition.Vocabulary.FoundNames;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The goals of a system, and whether they follow from lemmas: in small groups, and for every n. */
+final class Induction implements AutoCloseable {
+    /** An obligation of the author's; each of the ways is enough. */
+    record Wanted(Obligation obligation, List<Goal> ways) {}
+
+    /** A state that satisfies the lemmas and violates a goal; else those lemmas that were needed. */
+    record Answer(Optional<Supplier<Structure>> counterexample, List<Lemma.At> needed) {}
+
+    final TransitionSystem system;
+    final List<Wanted> wanted = new ArrayList<>();
+
+    private final Prover prover;
+    private final Budget budget;
+    private final List<Integer> groups;
+    private final int least;
+    /** The definition of the initial state, and what is given of it. */
+    private final List<Labelled> background = new ArrayList<>();
+
+    private final List<Labelled> constants;
+    private final List<List<Labelled>> steps = new ArrayList<>();
+    /** The ranges of integers; their constants would blind the search in small groups. */
+    private final Set<Labelled> ranges = new HashSet<>();
+
+    private final Set<Term> vocabulary = new LinkedHashSet<>();
+    private final Map<List<Integer>, GroupSolver> solvers = new HashMap<>();
+
+    /** @param groups in which counterexamples are searched */
+    Induction(Session session, Prover prover, List<Integer> groups, Budget budget) {
+        this.system = session.system().unguided();
+        this.least = session.groups().least();
+        this.prover = prover;
+        this.groups = groups;
+        this.budget = budget;
+        Premises premises = new Premises(system);
+        background.add(premises.initialState());
+        background.addAll(premises.given());
+        constants = premises.constants();
+        system.rounds().forEach(round -> steps.add(premises.stepping(round.index())));
+        Stream.concat(background.stream(), steps.stream().flatMap(List::stream))
+                .forEach(it -> vocabulary.add(it.formula()));
+        collectObligations();
+    }
+
+    /** A placeholder among the invariants shows which obligations may assume them, and at which round. */
+    private void collectObligations() {
+        List<Term> markers = new ArrayList<>();
+        List<StatedClaim.At> readings = new ArrayList<>();
+        for (int round = 0; round < steps.size(); round++) {
+            markers.add(Terms.apply(Function.of("lemmas at " + round, List.of(), Sort.BOOL, Role.NAME)));
+            readings.add(new StatedClaim.At(round, markers.get(round), List.of()));
+        }
+        String name = FoundNames.unused("lemmas", FoundNames.taken(system));
+        for (Obligation obligation : Obligations.of(system.withFound(
+                List.of(new StatedClaim(StatedClaim.Kind.INVARIANT, name, Statements.PLACE, readings))))) {
+            ranges.addAll(Obligations.ranges(obligation));
+            List<Goal> ways = new ArrayList<>();
+            for (Sequent way : obligation.alternatives()) {
+                List<Labelled> given = way.hypotheses().stream()
+                        .filter(it -> !markers.contains(it.formula()))
+                        .toList();
+                way.hypotheses().stream()
+                        .map(it -> markers.indexOf(it.formula()))
+                        .filter(round -> round >= 0)
+                        .findFirst()
+                        .ifPresent(round -> ways.add(
+                                new Goal(round, new Sequent(way.name(), given, way.goal()), Optional.empty(), groups)));
+            }
+            if (!ways.isEmpty() && !obligation.claim().equals(name)) {
+                wanted.add(new Wanted(obligation, ways));
+                if (obligation.kind() != Obligation.Kind.IN_RANGE) {
+                    ways.forEach(way -> vocabulary.addAll(premises(way)));
+                    ways.forEach(way -> vocabulary.add(way.sequent.goal().formula()));
+                }
+            }
+        }
+    }
+
+    int rounds() {
+        return steps.size();
+    }
+
+    /** The rounds that lead to the start of this one. */
+    List<Integer> before(int round) {
+        return round == 0 ? List.of(Goal.START, rounds() - 1) : List.of(round - 1);
+    }
+
+    Term after(int round, Term formula) {
+        return round == Goal.START ? system.initially(formula) : system.after(round, formula);
+    }
+
+    /** That the formula holds at the end of the round. */
+    Goal establishing(int round, Term formula, Optional<Lemma.At> lemma) {
+        return new Goal(
+                round,
+                new Sequent(
+                        "inference",
+                        round == Goal.START ? constants : steps.get(round),
+                        new Labelled("lemma", after(round, formula))),
+                lemma,
+                groups);
+    }
+
+    /** The symbols on which the goal depends through its round. */
+    Set<Function> cone(Goal goal) {
+        Set<Function> cone =
+                new HashSet<>(Rewriting.functions(goal.sequent.goal().formula()));
+        Consumer<Term> add = term -> cone.addAll(Rewriting.functions(term));
+        Set<String> general = new HashSet<>();
+        Stream.concat(background.stream(), steps.get(goal.round).stream()).forEach(it -> general.add(it.label()));
+        system.stated().forEach(name -> general.add(name + ", after"));
+        goal.sequent.hypotheses().stream()
+                .filter(it -> !general.contains(it.label()) && !ranges.contains(it))
+                .map(Labelled::formula)
+                .forEach(add);
+        RoundRelation round = system.rounds().get(goal.round);
+        round.updates().stream()
+                .filter(it -> cone.contains(Tense.AFTER.of(it.function())))
+                .map(Layout.Update::value)
+                .forEach(add);
+        for (int known = 0; known < cone.size(); ) {
+            known = cone.size();
+            round.operators().stream()
+                    .filter(it -> cone.contains(it.function()))
+                    .flatMap(it -> Stream.of(it.member(), it.key(), it.rank()))
+                    .forEach(add);
+        }
+        if (round.arrival().isPresent()) {
+            add.accept(round.sends());
+            round.message().map(term -> {
+                add.accept(term);
+                return term;
+            });
+        }
+        return cone;
+    }
+
+    private List<Term> premises(Goal goal) {
+        List<Term> formulas = new ArrayList<>();
+        Stream.concat(background.stream(), goal.sequent.hypotheses().stream())
+                .filter(it -> !ranges.contains(it))
+                .forEach(it -> formulas.add(it.formula()));
+
+        return formulas;
+    }
+
+    /** Searches the groups of the goal. A search that the solver gives up counts as a success: a proof comes later. */
+    Answer check(Goal goal, List<Lemma.At> assumed) {
+        return check(goal, assumed, goal.groups);
+    }
+
+    private Answer check(Goal goal, List<Lemma.At> assumed, Collection<Integer> among) {
+        List<Term> formulas = premises(goal);
+        assumed.forEach(each -> formulas.add(each.term()));
+        Set<Term> needed = new HashSet<>();
+        for (int n : among) {
+            GroupSolver.Answer answer = solvers.computeIfAbsent(List.of(goal.round, n), any -> solver(n))
+                    .refute(formulas, goal.sequent.goal().formula());
+            budget.spend(Budget.QUESTION + answer.effort());
+            if (answer.structure().isPresent()) {
+                return new Answer(
+                        Optional.of(() -> total(answer.structure().get().get())), List.of());
+            }
+            needed.addAll(answer.conflict());
+        }
+        return new Answer(
+                Optional.empty(),
+                assumed.stream().filter(it -> needed.contains(it.term())).toList());
+    }
+
+    /** Whether another small group has a counterexample to the goal with its support; it is searched from now on. */
+    boolean failsInAnotherGroup(Goal goal) {
+        return failsIn(
+                goal,
+                Stream.concat(groups.stream(), IntStream.rangeClosed(least, 2).boxed()));
+    }
+
+    /** The same for the next group in size, which takes much longer. */
+    boolean failsInLargerGroup(Goal goal) {
+        return failsIn(goal, Stream.of(4, Math.min(View.LARGEST_GROUP, Collections.max(groups) + 1)));
+    }
+
+    private boolean failsIn(Goal goal, Stream<Integer> sizes) {
+        return sizes.filter(n -> !goal.groups.contains(n))
+                .anyMatch(n ->
+                        check(goal, goal.support, List.of(n)).counterexample().isPresent() && goal.groups.add(n));
+    }
+
+    private GroupSolver solver(int n) {
+        List<Labelled> all = new ArrayList<>();
+        vocabulary.forEach(formula -> all.add(new Labelled("formula " + all.size(), formula)));
+        return GroupSolver.of(prover, n, new Sequent("inference", all, new Labelled("none", Literal.FALSE)));
+    }
+
+    /** Gives values to what the question did not speak of. */
+    private Structure total(Structure partial) {
+        budget.spend(Budget.QUESTION);
+        List<Function> functions = new ArrayList<>(system.parameters());
+        functions.addAll(List.of(
+                Vocabulary.PHASE, Vocabulary.COORDINATOR, Vocabulary.ALIVE, Vocabulary.ALIVE_AFTER, Function.NUMBER));
+        for (Tense tense : Tense.values()) {
+            system.functions().forEach(function -> functions.add(tense.of(function)));
+        }
+        Structure.Builder builder = partial.toBuilder();
+        functions.forEach(function -> builder.otherwise(function, Value.defaultOf(function.result())));
+        return builder.build();
+    }
+
+    private Sequent sequent(Goal goal, List<Lemma.At> assumed) {
+        List<Labelled> given = new ArrayList<>(goal.sequent.hypotheses());
+        assumed.forEach(each -> given.add(new Labelled(label(assumed.indexOf(each)), each.term())));
+        if (Stream.concat(given.stream(), Stream.of(goal.sequent.goal()))
+                .anyMatch(it -> Statements.speaksOfStart(it.formula()))) {
+            background.stream().filter(it -> !given.contains(it)).forEach(given::add);
+        }
+        return new Sequent(goal.sequent.name(), given, goal.sequent.goal());
+    }
+
+    /** Whether the prover's first attempts prove it for every n. */
+    boolean isEvident(Goal goal, List<Lemma.At> assumed) {
+        Outcome outcome = prover.glance(sequent(goal, assumed));
+        budget.spend(Budget.PROOF + outcome.effort());
+        return outcome instanceof Outcome.Proved;
+    }
+
+    /** Tries a short proof for every n, and returns the support of the goal with those further lemmas that it needs. */
+    Optional<List<Lemma.At>> prove(Goal goal, List<Lemma.At> further) {
+        List<Lemma.At> all = Stream.concat(goal.support.stream(), further.stream())
+                .distinct()
+                .toList();
+        if (!(briefly(goal, all) instanceof Outcome.Proved proof)) {
+            return Optional.empty();
+        }
+        if (all.size() == goal.support.size()) {
+            return Optional.of(all);
+        }
+        Set<String> core = prover.core(proof.certificate());
+        List<Lemma.At> used = all.stream()
+                .filter(it -> goal.support.contains(it) || core.contains(label(all.indexOf(it))))
+                .toList();
+        // a hypothesis that defines a function is inlined, and so is in no core
+        return Optional.of(used.equals(all) || briefly(goal, used) instanceof Outcome.Proved ? used : all);
+    }
+
+    boolean provesAtLength(Goal goal) {
+        Outcome outcome = prover.prove(
+                prover.searched(List.of(sequent(goal, goal.support)), least).get(0), Prover.Patience.LITTLE);
+        budget.spend(2 * outcome.effort());
+        return outcome instanceof Outcome.Proved;
+    }
+
+    private static String label(int index) {
+        return "inferred lemma " + index;
+    }
+
+    private Outcome briefly(Goal goal, List<Lemma.At> assumed) {
+        Outcome outcome = ProofSearch.Goal.briefly(prover, sequent(goal, assumed));
+        budget.spend(3 * (Budget.PROOF + outcome.effort()));
+        return outcome;
+    }
+
+    @Override
+    public void close() {
+        solvers.values().forEach(GroupSolver::close);
+    }
+}

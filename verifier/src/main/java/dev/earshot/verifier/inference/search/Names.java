@@ -1,0 +1,111 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+
+/** Names a clause by what it says, as in "if p.ready, a quorum has ts > phase". */
+final class Names {
+    /** From Java to the notation of a paper, in this order. */
+    private static final List<Map.Entry<String, String>> SHORTER = List.of(
+            Map.entry("g\\.count\\((\\w) -> !g\\.alive\\(\\1\\)\\)", "faults"),
+            Map.entry("init\\.at\\((\\w)\\)", "initial $1"),
+            Map.entry("p\\.rotating\\(g\\.phase\\(\\)\\)", "the coordinator"),
+            Map.entry("g\\.alive\\((\\w)\\)", "$1.alive"),
+            Map.entry("\\.isPresent\\(\\)| != null", " is set"),
+            Map.entry("\\.isEmpty\\(\\)| == null", " is not set"),
+            Map.entry("\\.get(AsInt|AsLong)?\\(\\)|(?<=\\b[pqr])\\.id\\(\\)|\\(\\)|(?<![.\\w])g\\.|\\(long\\) |\"", ""),
+            Map.entry("!((?:initial )?[\\w.]+)\\.equals\\(([^()]*)\\)", "$1 != $2"),
+            Map.entry("\\.equals\\(([^()]*)\\)", " = $1"),
+            Map.entry("\\.compareTo\\(([^()]*)\\) (\\S+) 0", " $2 $1"),
+            Map.entry("(?<![.\\w])(?![pqr]\\.)(?:\\w+\\.)+(?=[A-Z])", ""),
+            Map.entry("==", "="),
+            Map.entry("&&", "and"),
+            Map.entry("\\|\\|", "or"),
+            Map.entry("!(?!=)", "not "));
+
+    private Names() {}
+
+    static String of(Term clause, StateParts parts) {
+        Term body = clause;
+        List<Var> scope = new ArrayList<>();
+        if (clause instanceof Bind all
+                && all.is(Binder.FOR_ALL)
+                && all.variables().stream().allMatch(it -> it.sort() == Sort.PID)) {
+            body = all.body();
+            scope.addAll(all.variables());
+        }
+        List<Term> disjuncts = new ArrayList<>(Clause.operands(body, Operator.OR));
+        // that a part exists goes without saying where it is read
+        Clause.operands(parts.guard(body), Operator.AND).forEach(guard -> disjuncts.remove(Terms.not(guard)));
+        Term conclusion = disjuncts.stream()
+                .reduce((one, other) -> rank(one) > rank(other) ? one : other)
+                .orElse(body);
+        disjuncts.remove(conclusion);
+        StringJoiner name = new StringJoiner(" and ", "if ", ", ").setEmptyValue("");
+        disjuncts.forEach(each -> name.add(text(Terms.not(each), parts, scope)));
+        String whole = name + conclusion(conclusion, parts, scope);
+        return scope.size() < 2 && quantified(conclusion).isEmpty() ? whole.replaceAll("(?<![.\\w])p\\.", "") : whole;
+    }
+
+    private static int rank(Term disjunct) {
+        if (quantified(disjunct).isPresent()) {
+            return 3;
+        }
+        return disjunct instanceof Apply apply && apply.is(Operator.NOT)
+                ? 0
+                : disjunct instanceof Apply apply && (apply.is(Operator.LE) || apply.is(Operator.LT)) ? 1 : 2;
+    }
+
+    private static Optional<Bind> quantified(Term disjunct) {
+        List<Bind> found = new ArrayList<>();
+        Rewriting.visit(disjunct, part -> {
+            if (part instanceof Bind bind && bind.variables().equals(List.of(Clause.R))) {
+                found.add(bind);
+            }
+        });
+        return found.stream().findFirst();
+    }
+
+    private static String conclusion(Term conclusion, StateParts parts, List<Var> scope) {
+        return quantified(conclusion)
+                .map(bind -> {
+                    List<Var> inner = Stream.concat(scope.stream(), bind.variables().stream())
+                            .toList();
+                    List<Term> guards = Clause.operands(parts.guard(bind.body()), Operator.AND);
+                    String member = text(
+                                    Terms.and(Clause.operands(bind.body(), Operator.AND).stream()
+                                            .filter(it -> !guards.contains(it))
+                                            .toList()),
+                                    parts,
+                                    inner)
+                            .replaceAll("(?<![.\\w])" + (char) ('p' + scope.size()) + "\\.", "");
+                    return (bind.is(Binder.COUNT)
+                                    ? "a quorum has "
+                                    : bind.is(Binder.EXISTS) ? "some process has " : "all have ")
+                            + member;
+                })
+                .orElseGet(() -> text(conclusion, parts, scope));
+    }
+
+    private static String text(Term term, StateParts parts, List<Var> scope) {
+        String text = JavaText.of(term, parts, scope.isEmpty() ? List.of(Grammar.P) : scope)
+                .orElseGet(term::toString);
+        for (Map.Entry<String, String> rule : SHORTER) {
+            text = text.replaceAll(rule.getKey(), rule.getValue());
+        }
+        return text;
+    }
+}

@@ -1,0 +1,239 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.transition.StatedClaim;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Works backwards from the claims. Each goal gets lemmas that support it, and each lemma the goal that the preceding
+ * round establishes it. A lemma whose goal fails is rejected, and the goals that rested on it are open again. When no
+ * goal is open in small groups, each is proved for every n.
+ */
+final class ProofGraph {
+    /** How often a claim gets other lemmas because the prover cannot follow. */
+    private static final int RETRIES = 2;
+
+    private final Induction induction;
+    private final Examples examples;
+    private final Supporter supporter;
+    private final Workers.Told progress;
+    private final List<Lemma> properties;
+    private final Map<Lemma.At, List<Goal>> goals = new HashMap<>();
+    /** The lemmas of the proofs that are finished. */
+    private final Set<Lemma.At> proved = new LinkedHashSet<>();
+
+    private @Nullable List<Lemma.At> basics;
+
+    /** A long attempt at a proof is so costly where it fails that only one may. */
+    private boolean mayTryLong = true;
+
+    ProofGraph(Induction induction, Examples examples, Supporter supporter, Workers.Told progress) {
+        this.induction = induction;
+        this.examples = examples;
+        this.supporter = supporter;
+        this.progress = progress;
+        this.properties = induction.system.claims().stream()
+                .filter(ProofGraph::isProperty)
+                .map(it -> new Lemma(it, induction.rounds()))
+                .toList();
+    }
+
+    static boolean isProperty(StatedClaim claim) {
+        return claim.kind() == StatedClaim.Kind.PROPERTY || claim.kind() == StatedClaim.Kind.PROPERTY_SINCE_START;
+    }
+
+    List<Lemma.At> proved() {
+        return List.copyOf(proved);
+    }
+
+    /** What is true of all sampled states, and simple or claimed. */
+    List<Term> believed(int round) {
+        return Stream.concat(
+                        properties.stream()
+                                .flatMap(it -> it.property.orElseThrow().at(round).stream())
+                                .map(StatedClaim.At::formula),
+                        Supporter.at(basics == null ? List.of() : basics, round).stream()
+                                .map(Lemma.At::term))
+                .toList();
+    }
+
+    /** Runs are executed only once a goal needs them. */
+    private List<Lemma.At> basics() {
+        if (basics == null) {
+            examples.extend();
+            examples.extend();
+            basics = supporter.basics();
+        }
+        return basics;
+    }
+
+    private List<Lemma.At> basics(int round) {
+        return Supporter.at(basics(), round).stream().filter(this::isPlausible).toList();
+    }
+
+    private boolean isPlausible(Lemma.At each) {
+        return proved.contains(each) || each.lemma().isPlausible(each.round(), examples);
+    }
+
+    /** Whether the goal was proved for every n, with all lemmas that it rests on. */
+    boolean close(Goal root, Obligation obligation) {
+        while (true) {
+            Set<Lemma.At> used = new LinkedHashSet<>();
+            List<Goal> all = new ArrayList<>();
+            collect(root, used, all);
+            Optional<Goal> next = all.stream()
+                    .filter(it -> it.status != Goal.Status.PROVED)
+                    .min(Comparator.comparing(it -> it.status));
+            if (next.isEmpty()) {
+                proved.addAll(used);
+                return true;
+            }
+            Goal goal = next.get();
+            progress.at(
+                    (int) all.stream().filter(it -> it.status != goal.status).count(),
+                    all.size(),
+                    "a step of inferring invariants for " + obligation.claim());
+            boolean isOverflow = goal.equals(root) && obligation.kind() == Obligation.Kind.IN_RANGE;
+            if (isOverflow
+                    ? proveFrom(goal, known(goal, used))
+                    : goal.status == Goal.Status.OPEN ? support(goal, used) : prove(goal)) {
+                continue;
+            }
+            if (goal.keeps.isEmpty()) {
+                return false;
+            }
+            Lemma failed = goal.keeps.get().lemma();
+            failed.reject(goal.keeps.get().round());
+            if (basics().stream().noneMatch(it -> it.lemma().equals(failed))) {
+                // to establish it anew in each phase takes lemmas that merely restate it
+                IntStream.range(0, induction.rounds()).forEach(failed::reject);
+            }
+            if (failed.property
+                    .filter(it -> it.name().equals(obligation.claim()))
+                    .isPresent()) {
+                return false;
+            }
+            // it may be false in a state that no run has reached yet
+            examples.extend();
+        }
+    }
+
+    private void collect(Goal goal, Set<Lemma.At> used, List<Goal> all) {
+        if (!goal.support.stream().allMatch(this::isPlausible)) {
+            goal.reopen();
+        }
+        all.add(goal);
+        for (Lemma.At lemma : goal.support) {
+            if (!proved.contains(lemma) && used.add(lemma)) {
+                goals.computeIfAbsent(lemma, this::goalsOf).forEach(each -> collect(each, used, all));
+            }
+        }
+    }
+
+    private List<Goal> goalsOf(Lemma.At lemma) {
+        return induction.before(lemma.round()).stream()
+                .map(round -> induction.establishing(round, lemma.term(), Optional.of(lemma)))
+                .toList();
+    }
+
+    /** The lemmas that cost little or nothing more, the cheapest first. */
+    private List<Lemma.At> known(Goal goal, Set<Lemma.At> used) {
+        if (goal.round == Goal.START) {
+            return List.of();
+        }
+        List<Lemma.At> inUse = Stream.concat(proved.stream(), used.stream()).toList();
+        Set<Lemma.At> known = new LinkedHashSet<>(Supporter.at(inUse, goal.round));
+        goal.keeps.ifPresent(kept -> known.add(kept.lemma().at(goal.round)));
+        known.addAll(basics(goal.round));
+        inUse.forEach(each -> known.add(each.lemma().at(goal.round)));
+        properties.forEach(each -> known.add(each.at(goal.round)));
+        return known.stream()
+                .filter(each -> isPlausible(each) && !goal.unhelpful.contains(each.lemma()))
+                .toList();
+    }
+
+    private boolean support(Goal goal, Set<Lemma.At> used) {
+        List<Lemma.At> known = known(goal, used);
+        List<Lemma.At> free = known.stream()
+                .filter(each -> proved.contains(each)
+                        || used.contains(each)
+                        || goal.keeps
+                                .filter(kept -> kept.lemma().equals(each.lemma()))
+                                .isPresent())
+                .toList();
+        boolean isFree = induction.check(goal, free).counterexample().isEmpty();
+        Optional<List<Lemma.At>> support = supporter.support(goal, isFree ? free : known);
+        support.ifPresent(found -> {
+            goal.support = found;
+            goal.status = induction.isEvident(goal, found) ? Goal.Status.PROVED : Goal.Status.SUPPORTED;
+            if (goal.status == Goal.Status.SUPPORTED && induction.failsInAnotherGroup(goal)) {
+                goal.reopen();
+            }
+        });
+        return support.isPresent();
+    }
+
+    /** Whether the goal is proved now, or open for another attempt. */
+    private boolean prove(Goal goal) {
+
+        // in a small group every number is bounded, whatever the lemmas say
+        if (proveFrom(goal, bounds(goal))) {
+            return true;
+        }
+        boolean hasLearned = induction.failsInLargerGroup(goal);
+        if (!hasLearned && mayTryLong) {
+            mayTryLong = induction.provesAtLength(goal);
+            if (mayTryLong) {
+                goal.status = Goal.Status.PROVED;
+                return true;
+            }
+        }
+        if (!hasLearned && goal.isClaimed() && goal.unhelpful.size() < RETRIES) {
+            hasLearned = goal.support.stream()
+                    .map(Lemma.At::lemma)
+                    .filter(it -> it.property.isEmpty())
+                    .max(Comparator.comparingDouble(it -> it.cost))
+                    .map(goal.unhelpful::add)
+                    .orElse(false);
+        }
+        if (hasLearned) {
+            goal.reopen();
+        }
+        return hasLearned;
+    }
+
+    /** Tries a proof with more lemmas, and keeps those that it needs. */
+    private boolean proveFrom(Goal goal, List<Lemma.At> more) {
+        Optional<List<Lemma.At>> needed = induction.prove(goal, more);
+        needed.ifPresent(support -> {
+            goal.support = support;
+            goal.status = Goal.Status.PROVED;
+        });
+        return needed.isPresent();
+    }
+
+    private List<Lemma.At> bounds(Goal goal) {
+        return basics(goal.round).stream()
+                .filter(each -> each.term() instanceof Bind
+                        && Rewriting.contains(
+                                each.term(),
+                                it -> it instanceof Apply apply && (apply.is(Operator.LE) || apply.is(Operator.LT))))
+                .toList();
+    }
+}

@@ -1,0 +1,216 @@
+package dev.earshot.verifier.inference.search;
+
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.structure.Structure;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds a few lemmas that the examples allow, and from which a goal follows in small groups. */
+final class Supporter {
+    /** A lemma that needs more new ones, or more counterexamples, is a bad choice. */
+    private static final int MOST_NEW = 5;
+
+    private static final int MOST_COUNTEREXAMPLES = 30;
+    /** A claim cannot be exchanged, and gets this many times as much. */
+    private static final int FOR_CLAIMS = 5;
+    /** After so many counterexamples the best lemma stays, so that the choice converges. */
+    private static final int SETTLING = 12;
+
+    private static final int REMEMBERED = 60;
+    private static final int LARGE_POOL = 600;
+
+    private final Grammar grammar;
+    private final Examples examples;
+    private final Induction induction;
+    private final Budget budget;
+    private final Map<String, Lemma> lemmas = new HashMap<>();
+    /** What has supported one goal is likely to support another. */
+    private final Set<Lemma> tried = new LinkedHashSet<>();
+
+    private final List<List<View>> counterexamples = new ArrayList<>();
+
+    Supporter(Grammar grammar, Examples examples, Induction induction, Budget budget) {
+        this.grammar = grammar;
+        this.examples = examples;
+        this.induction = induction;
+        this.budget = budget;
+    }
+
+    int candidates() {
+        return lemmas.size();
+    }
+
+    int counterexamples() {
+        return counterexamples.size();
+    }
+
+    private Lemma lemma(Clause clause) {
+        Term term = clause.term(grammar);
+        return lemmas.computeIfAbsent(Clause.key(term), any -> new Lemma(clause, term, clause.cost(grammar)));
+    }
+
+    /** The largest inductive set of single literals about one process: bounds, and what each round resets. */
+    List<Lemma.At> basics() {
+        List<Lemma.At> basics = new ArrayList<>();
+        for (int i = 0; i < grammar.literals.size(); i++) {
+            if (!grammar.literals.get(i).term().free().contains(Grammar.Q)) {
+                Lemma lemma = lemma(new Clause(null, i));
+                IntStream.range(0, induction.rounds())
+                        .filter(round -> lemma.isPlausible(round, examples))
+                        .forEach(round -> basics.add(lemma.at(round)));
+            }
+        }
+        for (int known = -1; known != basics.size(); ) {
+            known = basics.size();
+            for (int round = Goal.START; round < induction.rounds(); round++) {
+                weaken(basics, round);
+            }
+        }
+        return basics;
+    }
+
+    private void weaken(List<Lemma.At> basics, int round) {
+        List<Lemma.At> kept = at(basics, (round + 1) % induction.rounds());
+        Goal all = induction.establishing(
+                round, Terms.and(kept.stream().map(Lemma.At::term).toList()), Optional.empty());
+        induction
+                .check(all, at(basics, round))
+                .counterexample()
+                .map(Supplier::get)
+                .ifPresent(step -> {
+                    List<View> end = grammar.views(step, term -> induction.after(round, term));
+                    if (basics.removeIf(
+                            each -> kept.contains(each) && each.lemma().clause().excludes(end))) {
+                        weaken(basics, round);
+                    }
+                });
+    }
+
+    static List<Lemma.At> at(List<Lemma.At> lemmas, int round) {
+        return lemmas.stream().filter(each -> each.round() == round).toList();
+    }
+
+    /**
+     * The lemmas that the goal needs. They are chosen anew after each counterexample, since the shortest clause against
+     * the first is seldom the reason why the goal holds.
+     *
+     * @param known lemmas that are preferred to new ones, the most welcome first
+     */
+    Optional<List<Lemma.At>> support(Goal goal, List<Lemma.At> known) {
+        List<Lemma.At> assumed = new ArrayList<>(known);
+        Induction.Answer answer = induction.check(goal, assumed);
+        Attempt attempt = null;
+        while (answer.counterexample().isPresent()) {
+            Structure step = answer.counterexample().get().get();
+            if (goal.round == Goal.START) {
+                examples.accept(0, grammar.views(step, induction.system::initially), grammar.all());
+                return Optional.empty();
+            }
+            attempt = attempt == null ? new Attempt(goal) : attempt;
+            Optional<List<Lemma>> chosen = attempt.excluding(step);
+            if (chosen.isEmpty()) {
+                return Optional.empty();
+            }
+            assumed.subList(known.size(), assumed.size()).clear();
+            chosen.get().forEach(lemma -> assumed.add(lemma.at(goal.round)));
+            answer = induction.check(goal, assumed);
+        }
+        List<Lemma.At> needed = minimal(goal, answer.needed());
+        needed.stream().filter(it -> !known.contains(it)).forEach(it -> tried.add(it.lemma()));
+        return Optional.of(needed);
+    }
+
+    private List<Lemma.At> minimal(Goal goal, List<Lemma.At> enough) {
+        List<Lemma.At> needed = enough;
+        for (int i = enough.size() - 1; i >= 0; i--) {
+            List<Lemma.At> fewer = new ArrayList<>(needed);
+            if (fewer.remove(enough.get(i))) {
+                Induction.Answer answer = induction.check(goal, fewer);
+                needed = answer.counterexample().isEmpty() ? answer.needed() : needed;
+            }
+        }
+        return needed;
+    }
+
+    private final class Attempt {
+        private final Goal goal;
+        private final BitSet slice;
+        private final Separator near;
+        private @Nullable Separator wide;
+        private final List<Lemma> fixed = new ArrayList<>();
+        private final Cover cover = new Cover(
+                counterexamples.subList(Math.max(0, counterexamples.size() - REMEMBERED), counterexamples.size()));
+
+        Attempt(Goal goal) {
+            this.goal = goal;
+            this.slice = grammar.over(induction.cone(goal));
+            this.near = new Separator(grammar, examples.at(goal.round), slice, budget);
+            tried.stream()
+                    .filter(it -> it.isPlausible(goal.round, examples) && !goal.unhelpful.contains(it))
+                    .forEach(it -> cover.offer(it, it.cost / 2));
+        }
+
+        /** Lemmas against this counterexample and the earlier ones, unless the goal is given up. */
+        Optional<List<Lemma>> excluding(Structure step) {
+            List<View> start = grammar.views(step);
+            counterexamples.add(start);
+            if (!separate(start)) {
+                // what fails here fails in its variants too
+                goal.keeps
+                        .filter(any -> !goal.isClaimed() && goal.unhelpful.isEmpty())
+                        .ifPresent(kept -> examples.accept(
+                                kept.round(),
+                                grammar.views(step, term -> induction.after(goal.round, term)),
+                                grammar.over(Rewriting.functions(kept.term()))));
+                return Optional.empty();
+            }
+            List<Lemma> chosen = new ArrayList<>(cover.choice(fixed));
+            budget.spend((long) cover.candidates() * (1 + chosen.size()));
+            if (cover.states() % SETTLING == 0 && !chosen.isEmpty()) {
+                fixed.add(chosen.remove(0));
+            }
+            chosen.addAll(0, fixed);
+            int patience = goal.isClaimed() ? FOR_CLAIMS : 1;
+            return chosen.size() > patience * MOST_NEW || cover.states() > patience * MOST_COUNTEREXAMPLES
+                    ? Optional.empty()
+                    : Optional.of(chosen);
+        }
+
+        /** The longer a goal resists, the longer are the clauses that are looked at. */
+        private boolean separate(List<View> start) {
+            List<Clause> known = cover.add(start);
+            int all = Separator.FORMS.size();
+            int least = cover.states() < 2 || cover.candidates() > LARGE_POOL ? 2 : cover.states() < 5 ? 6 : 7;
+            if (near.separate(start, known, least, 7, this::offer)) {
+                return true;
+            }
+            if (wide == null) {
+                wide = new Separator(grammar, examples.at(goal.round), grammar.all(), budget);
+            }
+            return wide.separate(start, known, 1, 4, this::offer)
+                    || near.separate(start, known, 1, all - 1, this::offer)
+                    || (goal.isClaimed() && wide.separate(start, known, 1, all, this::offer));
+        }
+
+        private boolean offer(Clause clause) {
+            budget.spend(Budget.STATE);
+            Lemma lemma = lemma(clause);
+            boolean isWelcome = !lemma.isRejected(goal.round) && !goal.unhelpful.contains(lemma);
+            if (isWelcome) {
+                cover.offer(lemma, lemma.cost);
+            }
+            return isWelcome;
+        }
+    }
+}
