@@ -275,6 +275,7 @@ public final class Spec<P> {
                             return !name.equals(Spec.class.getName())
                                     && !name.equals(Proof.class.getName())
                                     && !name.equals(GoodPhases.class.getName())
+                                    && !name.equals(Ballots.class.getName())
                                     && !name.equals(Consensus.class.getName());
                         })
                         .findFirst()

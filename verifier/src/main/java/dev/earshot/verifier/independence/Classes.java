@@ -1,5 +1,6 @@
 package dev.earshot.verifier.independence;
 
+import dev.earshot.specs.Ballots;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Specification;
@@ -96,7 +97,8 @@ final class Classes {
     boolean isOfModel(Class<?> type) {
         boolean isPlainJava = RoundProcess.class.isAssignableFrom(type) && type != RoundProcess.class
                 || Round.class.isAssignableFrom(type) && type != Round.class
-                || Slots.class.isAssignableFrom(type);
+                || Slots.class.isAssignableFrom(type)
+                || type == Ballots.class;
         return type.getName().startsWith("dev.earshot.specs.")
                 && !isPlainJava
                 && Objects.equals(place(type), place(RoundProcess.class));

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.purity;
 
+import dev.earshot.specs.Ballots;
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Global;
@@ -45,8 +46,8 @@ final class ModelCalls {
             Spec.Relation.class);
 
     /** With their nested classes, these store the functions that they are given, and call none without a state. */
-    private static final Set<Class<?>> DECLARING =
-            Set.of(Spec.class, Specification.class, GoodPhases.class, Consensus.class, RoundPredicate.class);
+    private static final Set<Class<?>> DECLARING = Set.of(
+            Spec.class, Specification.class, GoodPhases.class, Consensus.class, Ballots.class, RoundPredicate.class);
 
     /** Only engines have objects of these, so a call of one does not happen while a constant is computed. */
     private static final Set<Class<?>> OF_ENGINES = Set.of(Global.class, Mailbox.class, Outbox.class);
