@@ -44,7 +44,7 @@ public final class ScriptWriter {
                 writer.assertInstances("c_" + (i + 1), clause, byClause.remove(clause));
             }
         }
-        return new Script(writer.text(title + "\nquantifiers: none", List.of()), false);
+        return new Script(writer.text(title + "\nquantifiers: none", List.of(), "ALL"), false);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class ScriptWriter {
         long kept =
                 clauses.stream().filter(clause -> !clause.variables().isEmpty()).count();
         String quantifiers = kept == 0 ? "none" : "kept in " + kept + " of " + clauses.size() + " clauses, " + why;
-        return new Script(writer.text(title + "\nquantifiers: " + quantifiers, options), kept > 0);
+        return new Script(writer.text(title + "\nquantifiers: " + quantifiers, options, "ALL"), kept > 0);
     }
 
     /** A formula without binders, whose variables are constants. */
@@ -68,7 +68,7 @@ public final class ScriptWriter {
         ScriptWriter writer = new ScriptWriter();
         TermPrinter printer = new TermPrinter(writer.signature, List.copyOf(formula.free()));
         writer.assertions.append(printer.constants()).append("(assert " + printer.print(formula) + ")\n");
-        return writer.text(title, List.of());
+        return writer.text(title, List.of(), "QF_UFLIA");
     }
 
     private void assertClause(Clause clause) {
@@ -98,10 +98,10 @@ public final class ScriptWriter {
         return terms.stream().map(printer::print).collect(Collectors.joining(" "));
     }
 
-    private String text(String header, List<String> options) {
+    private String text(String header, List<String> options, String logic) {
         StringBuilder text = new StringBuilder(comment(header));
         options.forEach(option -> text.append("(set-option " + option + ")\n"));
-        return text + "(set-logic ALL)\n" + signature.declarations() + assertions + "(check-sat)\n";
+        return text + "(set-logic " + logic + ")\n" + signature.declarations() + assertions + "(check-sat)\n";
     }
 
     /** The text as comment lines. Names of claims are any text, and a carriage return too would end a comment. */
