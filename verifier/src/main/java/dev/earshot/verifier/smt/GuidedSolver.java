@@ -112,7 +112,10 @@ final class GuidedSolver {
             UsedInstances used = new UsedInstances(context, other, translation, clauses);
             Solver solver = solver(context, guidance);
             used.asserted().forEach(formula -> Z3.add(solver, formula));
-            Check check = z3.check(context, solver, params(context, guidance), units);
+            Params params = params(context, guidance);
+            // Z3 would replace "f is injective" by a clause of its own, about an inverse of f
+            params.add("refine_inj_axioms", false);
+            Check check = z3.check(context, solver, params, units);
             if (check.verdict() != Check.Verdict.UNSATISFIABLE) {
                 return Optional.empty();
             }

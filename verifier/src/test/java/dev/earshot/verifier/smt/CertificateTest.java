@@ -12,6 +12,7 @@ import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -221,6 +222,20 @@ class CertificateTest {
         assertThat(script.text()).contains("\n; quantifiers: kept in 1 of ", "(assert (forall ((v_p S_Pid)) ");
         // whether a solver finds a model for quantifiers depends on the order of the clauses
         assertThat(answer(script.text())).isNotEqualTo(Status.UNSATISFIABLE);
+    }
+
+    @Test
+    void the_instances_of_a_premise_that_a_function_is_injective_are_extracted() {
+        Var p = Var.fresh("p", Sort.PID);
+        Var q = Var.fresh("q", Sort.PID);
+        Term injective = Terms.implies(Terms.eq(Terms.apply(X, p), Terms.apply(X, q)), Terms.eq(p, q));
+
+        Script script = PROVER.evidence(claimed(
+                        Terms.forAll(List.of(p, q), injective), Rewriting.substitute(injective, Map.of(p, A, q, B))))
+                .get(0);
+
+        assertThat(script.quantified()).isFalse();
+        assertThat(answer(script.text())).isEqualTo(Status.UNSATISFIABLE);
     }
 
     @Test
