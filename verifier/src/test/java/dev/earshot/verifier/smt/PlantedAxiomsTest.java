@@ -29,13 +29,17 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Shadowed;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.Clause;
 import dev.earshot.verifier.reduction.Clauses;
+import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Leaf;
+import dev.earshot.verifier.reduction.Splitting;
+import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.derivation.Trail;
 import dev.earshot.verifier.reduction.encoding.Encoding;
@@ -49,6 +53,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -66,6 +71,12 @@ class PlantedAxiomsTest {
     private static final Term F = apply(Function.of("f", List.of(), Sort.INT, Role.PARAMETER));
     private static final Term YES = count(Q, apply(A, Q));
     private static final Term HEARD = count(Q, and(apply(HO, P, Q), apply(A, Q)));
+
+    private static final List<Encoding> ENCODINGS = Stream.concat(
+                    Strategy.TABLE.stream().map(Strategy::encoding),
+                    Stream.of(Tier.values()).map(Strategy::preset))
+            .distinct()
+            .toList();
 
     /** It brings up every kind of clause. */
     private static final Leaf VARIED = leaf(
@@ -113,14 +124,12 @@ class PlantedAxiomsTest {
                 .toList();
     }
 
-    private List<String> rejected(Leaf leaf, Tier tier, UnaryOperator<Clause> fault) {
+    private List<String> rejected(Leaf leaf, Encoding encoding, UnaryOperator<Clause> fault) {
         Trail trail = new Trail();
         return rejected(Derivation.of(
                 leaf,
                 trail,
-                Clauses.of(leaf, Strategy.preset(tier), trail).stream()
-                        .map(fault)
-                        .toList()));
+                Clauses.of(leaf, encoding, trail).stream().map(fault).toList()));
     }
 
     private static Clause with(Clause clause, Term matrix) {
@@ -191,7 +200,8 @@ class PlantedAxiomsTest {
                 (function, at) ->
                         apply(function.role() == Role.SKOLEM ? function.as("member", Role.SKOLEM) : function, at));
 
-        assertThat(rejected(leaf(le(YES, F)), Tier.WHOLE, in("co-wit", shared))).containsExactly("co-wit");
+        assertThat(rejected(leaf(le(YES, F)), Encoding.WHOLE, in("co-wit", shared)))
+                .containsExactly("co-wit");
     }
 
     @Test
@@ -205,9 +215,9 @@ class PlantedAxiomsTest {
 
     @Test
     @Tag("medium")
-    void every_clause_of_every_tier_is_derived() {
-        for (Tier tier : Tier.values()) {
-            assertThat(rejected(VARIED, tier, it -> it)).as("%s", tier).isEmpty();
+    void every_clause_of_every_encoding_is_derived() {
+        for (Encoding encoding : ENCODINGS) {
+            assertThat(rejected(VARIED, encoding, it -> it)).as("%s", encoding).isEmpty();
         }
     }
 
@@ -217,11 +227,53 @@ class PlantedAxiomsTest {
         Term position = apply(Function.POSITION, Q);
         for (Term k : List.of(F, n(), integer(0), integer(1), integer(9), mul(2, F), sub(n(), F))) {
             for (Term range : List.of(lt(position, k), le(position, k), lt(k, position), le(k, position))) {
-                assertThat(rejected(leaf(le(count(Q, range), F)), Tier.SIDES, it -> it))
+                assertThat(rejected(leaf(le(count(Q, range), F)), Encoding.SIDES, it -> it))
                         .as("%s", range)
                         .isEmpty();
             }
         }
+    }
+
+    @Test
+    @Tag("medium")
+    void the_clauses_of_random_sequents_are_derived() {
+        assertDerived(0, 60);
+    }
+
+    @Test
+    @Tag("heavy")
+    void so_are_those_of_many_more() {
+        assertDerived(60, 1000);
+    }
+
+    private void assertDerived(int firstSeed, int end) {
+        int leaves = 0;
+        for (int seed = firstSeed; seed < end; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            Encoding encoding = ENCODINGS.get(random.nextInt(ENCODINGS.size()));
+            Sequent sequent = seed % 5 == 0
+                    ? new Thresholds(seed).wrong()
+                    : leaf(closed(random), closed(random), closed(random)).sequent();
+            for (Task task : Splitting.tasks(new Flattening(sequent).plain(), false).stream()
+                    .limit(2)
+                    .toList()) {
+                if (task instanceof Leaf leaf) {
+                    leaves++;
+                    assertThat(rejected(leaf, encoding, it -> it))
+                            .as("seed " + seed)
+                            .isEmpty();
+                }
+            }
+        }
+        assertThat(leaves).isGreaterThan((end - firstSeed) / 2);
+    }
+
+    private static Term closed(SplittableRandom random) {
+        Term term = new Shadowed(random, true).term(Sort.BOOL, 4).term();
+        for (Var variable : Shadowed.VARIABLES) {
+            term = random.nextBoolean() ? forAll(variable, term) : exists(variable, term);
+        }
+        return term;
     }
 
     @Test
@@ -234,7 +286,7 @@ class PlantedAxiomsTest {
         Leaf leaf = leaf(lt(F, n()), forAll(P, large));
 
         assertThat(Clauses.of(leaf, Encoding.WHOLE)).map(Clause::origin).contains("definition of piece1");
-        assertThat(rejected(leaf, Tier.WHOLE, it -> it)).isEmpty();
+        assertThat(rejected(leaf, Encoding.WHOLE, it -> it)).isEmpty();
     }
 
     @Test
@@ -243,9 +295,9 @@ class PlantedAxiomsTest {
         Set<String> planted = new HashSet<>();
         Set<String> origins = new TreeSet<>();
         List<String> survivors = new ArrayList<>();
-        for (Tier tier : Tier.values()) {
+        for (Encoding encoding : ENCODINGS) {
             Trail trail = new Trail();
-            for (Clause clause : Clauses.of(VARIED, Strategy.preset(tier), trail)) {
+            for (Clause clause : Clauses.of(VARIED, encoding, trail)) {
                 origins.add(clause.origin());
                 for (Term fault : clause.matrix() instanceof Apply ? faults(clause.matrix()) : List.<Term>of()) {
                     if (planted.add(fault.toString())
