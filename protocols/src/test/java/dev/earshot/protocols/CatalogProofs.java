@@ -6,6 +6,7 @@ import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.junit.Verification;
@@ -55,9 +56,32 @@ final class CatalogProofs {
                 .toList();
     }
 
-    /** Every claim is proved within the algorithm's budget, with the recorded verdicts. Only seed 0 updates the record. */
+    /**
+     * Every claim is proved within the algorithm's budget, with the recorded verdicts. Only seed 0 updates the record,
+     * and is checked by the kernel.
+     */
     static void assertProved(Entry entry, int seed) {
-        assertProved(entry, seed, verified(entry, seed));
+        if (seed == 0 && (Cvc5.isInstalled() || System.getenv("CI") != null)) {
+            Report report = new Verifier(options(seed), Progress.none(), Reader.create(), new Cvc5())
+                    .verify(entry.load(4, Map.of()));
+            assertDerived(report.secondOpinion().orElseThrow());
+            assertProved(entry, seed, report);
+        } else {
+            assertProved(entry, seed, verified(entry, seed));
+        }
+    }
+
+    /** The kernel derives every clause, and every proof whose instances are known is confirmed. */
+    private static void assertDerived(SecondOpinion opinion) {
+        assertThat(opinion.opinions())
+                .filteredOn(it -> it.isDoubted() && it.quantified() == 0)
+                .isEmpty();
+        assertThat(opinion.notDerived()).as("clauses that are not derived").isZero();
+        assertThat(opinion.derived()).as("derived clauses").isPositive();
+    }
+
+    private static Options options(int seed) {
+        return Options.seeded(seed).validating(VALIDATION_CASES);
     }
 
     static void assertProved(Entry entry, int seed, Report report) {
@@ -79,8 +103,7 @@ final class CatalogProofs {
     }
 
     static Report verified(Entry entry, int seed) {
-        Options options = Options.seeded(seed).validating(VALIDATION_CASES);
-        return new Verifier(options, Progress.none(), Reader.create()).verify(entry.load(4, Map.of()));
+        return new Verifier(options(seed), Progress.none(), Reader.create()).verify(entry.load(4, Map.of()));
     }
 
     /** The verdict on each claim, what it holds under, how many obligations it took, and which branches are never taken. */
