@@ -147,7 +147,8 @@ public final class VerifyCommand implements Command {
             paramLabel = "COMMAND",
             description =
                     "Ask another solver about every proof, as in --second-solver cvc5: COMMAND gets a file in SMT-LIB 2 as its"
-                            + " last argument, with the instances that the proof used. Everything is proved anew.")
+                            + " last argument, with the instances that the proof used, and the steps that derive"
+                            + " their axioms. Everything is proved anew.")
     String second;
 
     @Option(names = "--annotations", description = "Also print failures as GitHub annotations.")
