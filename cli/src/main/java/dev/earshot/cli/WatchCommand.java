@@ -34,6 +34,9 @@ final class WatchCommand implements Command {
     @Option(names = "--quick", description = "Only search small groups for counterexamples.")
     boolean quick;
 
+    @Option(names = "--no-infer", description = "Prove from the stated invariants alone, and infer no others.")
+    boolean noInfer;
+
     @Mixin
     Help help;
 
@@ -50,6 +53,9 @@ final class WatchCommand implements Command {
         verify.addAll(classPath.given());
         if (quick) {
             verify.add("--quick");
+        }
+        if (noInfer) {
+            verify.add("--no-infer");
         }
         ProofStore store = VerifyCommand.store(console);
         while (true) {

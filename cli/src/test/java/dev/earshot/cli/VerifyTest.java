@@ -122,7 +122,7 @@ class VerifyTest {
     @Test
     void a_step_that_may_be_unreachable_is_not_inductive_also_when_it_is_replayed() throws IOException {
         String claim = "spec.property(\"agreement\", Consensus.agreement());";
-        Ran ran = hasty(claim, "spec.property(\"n: 1, 2 or 3\", g -> g.n() < 4 || g.phase() < 900);");
+        Ran ran = hasty(claim, "spec.property(\"n: 1, 2 or 3\", g -> g.n() < 4 || g.phase() < 900);", "--no-infer");
 
         assertThat(ran.out())
                 .contains("NOT INDUCTIVE  Hasty.n: 1, 2 or 3   n=4, 0 rounds, executed\n")

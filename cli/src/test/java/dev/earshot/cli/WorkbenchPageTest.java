@@ -154,7 +154,7 @@ class WorkbenchPageTest {
         Tutorial.compiled(folder, "TwoThirdsVote", "(?s)spec\\.invariant\\(.*?;|spec\\.termination\\(.*?;", "");
         Path next = folder.resolve("next");
         Tutorial.compiled(next, "TwoThirdsVote", "(?s)spec\\.termination\\(.*?;", "");
-        try (Served served = shown("TwoThirdsVote", "--classpath", "classes")) {
+        try (Served served = shown("TwoThirdsVote", "--classpath", "classes", "--no-infer")) {
             assertThat(browser.text("[data-verdict=agreement] button")).contains("NOT INDUCTIVE");
             browser.click("[data-verdict=agreement] button");
             assertThat(browser.text("#invariants"))
@@ -183,6 +183,18 @@ class WorkbenchPageTest {
             assertThat(browser.find("[aria-label=Goal]").getDomProperty("value"))
                     .isEqualTo("breaks irrevocability");
             assertThat(served.post("status", "").get("loads").asInt()).isPositive();
+        }
+    }
+
+    @Test
+    void inferred_invariants_are_shown_below_the_verdicts() throws IOException {
+        Tutorial.compiled(folder, "TwoThirdsVote", "(?s)spec\\.invariant\\(.*?;|spec\\.termination\\(.*?;", "");
+        try (Served served = shown("TwoThirdsVote", "--classpath", "classes")) {
+            served.status(it -> !it.at("/verification/outcome").isEmpty());
+
+            browser.click("#inferred summary");
+
+            assertThat(browser.text("#verdicts")).contains("✓ all", "spec.invariant(");
         }
     }
 }

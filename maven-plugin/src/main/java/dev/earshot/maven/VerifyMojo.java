@@ -57,6 +57,10 @@ public final class VerifyMojo extends AbstractMojo {
     @Parameter(property = "earshot.failIfNoProtocols", defaultValue = "false")
     boolean failIfNoProtocols;
 
+    /** Whether to prove from the stated invariants alone. Otherwise missing ones are inferred. */
+    @Parameter(property = "earshot.noInfer", defaultValue = "false")
+    boolean noInfer;
+
     /** Whether to skip verification. */
     @Parameter(property = "earshot.skip", defaultValue = "false")
     boolean skip;
@@ -163,6 +167,9 @@ public final class VerifyMojo extends AbstractMojo {
         arguments.addAll(List.of("--classpath", String.join(File.pathSeparator, places)));
         arguments.addAll(List.of("--format", format, "--out", out.getPath()));
         arguments.addAll(List.of("--launcher", Launcher.ofBuild(directory.toPath())));
+        if (noInfer) {
+            arguments.add("--no-infer");
+        }
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         ByteArrayOutputStream problems = new ByteArrayOutputStream();
         int code = Shell.run(console(answer, problems), arguments.toArray(String[]::new));

@@ -25,7 +25,9 @@ class ParametersTest {
             "protocols java.util.List ${earshot.protocols} null",
             "skip boolean ${earshot.skip} false",
             // 0.2.0
-            "failIfNoProtocols boolean ${earshot.failIfNoProtocols} false");
+            "failIfNoProtocols boolean ${earshot.failIfNoProtocols} false",
+            // 0.5.0
+            "noInfer boolean ${earshot.noInfer} false");
 
     @Test
     void the_goal_and_its_parameters_are_those_that_were_released() throws IOException, PlexusConfigurationException {

@@ -84,6 +84,21 @@ class VerifyMojoTest {
 
     @Tag("medium")
     @Test
+    void missing_invariants_are_inferred_unless_that_is_switched_off() throws Exception {
+        VerifyMojo mojo = compiled(FAMILY.replace(
+                "invariant(\"below one\", g -> g.forAll(p -> p.x < 1",
+                "property(\"small\", g -> g.forAll(p -> p.x < 2"));
+        mojo.protocols = List.of("Plain$Mixed");
+
+        mojo.execute();
+
+        assertThat(log).anyMatch(line -> line.startsWith("info:     spec.invariant("));
+        mojo.noInfer = true;
+        assertThatThrownBy(mojo::execute).hasMessageStartingWith("a claim is not decided: Mixed.small");
+    }
+
+    @Tag("medium")
+    @Test
     void a_refuted_claim_fails_the_build_and_leaves_its_run() throws Exception {
         VerifyMojo mojo = mojo("MajorityVote");
         Files.createFile(project.resolve("pom.xml"));

@@ -36,10 +36,12 @@ public final class Accounting {
         private final Set<String> asked;
         private final Map<String, String> rounds = new HashMap<>();
         private final String nothingClaimed;
+        private final Optional<Inferred> inferred;
 
-        Verdicts(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts) {
+        Verdicts(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts, Optional<Inferred> inferred) {
             this.verdicts = List.copyOf(verdicts);
             this.stated = Account.of(protocol.spec()).entries();
+            this.inferred = inferred;
             this.asked = Set.copyOf(asked);
             this.nothingClaimed = stated.isEmpty() ? Wording.nothingClaimed(protocol) : "";
             stated.forEach(claim -> rounds.put(claim.name(), Wording.rounds(protocol.spec(), claim.name())));
@@ -73,11 +75,12 @@ public final class Accounting {
                 new Verdict.Refuted(run, List.of()),
                 "",
                 List.of())));
-        return new Verdicts(protocol, asked, refuted);
+        return new Verdicts(protocol, asked, refuted, Optional.empty());
     }
 
     /** The claims of a report. One that was asked for and has no verdict is unknown, so every format shows it. */
-    public static List<ClaimReport> claims(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts) {
+    public static List<ClaimReport> claims(
+            Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts, Optional<Inferred> inferred) {
         Account account = Account.of(protocol.spec());
         account.select(asked);
         verdicts.forEach(claim -> record(account, claim));
@@ -92,7 +95,7 @@ public final class Accounting {
                     "",
                     List.of()));
         }
-        return new Verdicts(protocol, asked, all);
+        return new Verdicts(protocol, asked, all, inferred);
     }
 
     static List<ClaimReport> copyOf(List<ClaimReport> claims) {
@@ -166,5 +169,10 @@ public final class Accounting {
     /** The rounds that a verdict is limited to, as in {@code after Vote}; empty for all rounds. */
     public static String rounds(Report report, ClaimReport claim) {
         return report.claims() instanceof Verdicts known ? known.rounds.getOrDefault(claim.name(), "") : "";
+    }
+
+    /** What inference has contributed; empty if the verdicts are those from the stated invariants. */
+    public static Optional<Inferred> inferred(Report report) {
+        return report.claims() instanceof Verdicts known ? known.inferred : Optional.empty();
     }
 }

@@ -26,7 +26,27 @@ public interface Backend {
      *
      * @hidden
      */
-    record Setup(Options options, Progress progress, Reader reader, ProofStore store, Optional<SecondSolver> second) {}
+    record Setup(
+            Options options,
+            Progress progress,
+            Reader reader,
+            ProofStore store,
+            Optional<SecondSolver> second,
+            Inference inference) {}
+
+    /**
+     * What becomes of invariants that the specification lacks.
+     *
+     * @hidden
+     */
+    enum Inference {
+        /** They are not searched. */
+        OFF,
+        /** A short search names them in the advice on open claims. */
+        SUGGEST,
+        /** They are searched, proved and used. */
+        PROVE
+    }
 
     /** Verifies these claims, or all if none is named. */
     Report verify(Protocol<?> protocol, Set<String> claims, Setup setup, Scheduler scheduler);

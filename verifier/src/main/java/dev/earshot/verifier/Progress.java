@@ -45,6 +45,12 @@ public interface Progress {
      */
     default void advised(Report.ClaimReport claim) {}
 
+    /**
+     * The stated invariants do not suffice, and the search for others begins. If it finds some, all obligations are
+     * decided and reported again.
+     */
+    default void inferring() {}
+
     /** Tells nobody. */
     static Progress none() {
         return (done, total, task) -> {};

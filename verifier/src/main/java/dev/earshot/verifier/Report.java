@@ -52,6 +52,14 @@ public record Report(
         return validation.random();
     }
 
+    /**
+     * What was {@linkplain Verifier#inferring inferred}, as Java for {@code specify}; empty if nothing was. Each
+     * inferred invariant is also among the claims, with its verdict.
+     */
+    public List<String> inferred() {
+        return Accounting.inferred(this).map(Inferred::statements).orElse(List.of());
+    }
+
     /** One round: the simple name of its class, and the line where its {@code update} begins. */
     public record RoundReport(String name, Place where) {}
 

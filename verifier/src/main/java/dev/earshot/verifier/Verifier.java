@@ -34,7 +34,7 @@ public final class Verifier {
 
     /** A verifier with these options that reuses the results in the store. */
     public Verifier(Options options, Progress progress, Reader reader, ProofStore store) {
-        this(new Backend.Setup(options, progress, reader, store, Optional.empty()));
+        this(new Backend.Setup(options, progress, reader, store, Optional.empty(), Backend.Inference.SUGGEST));
     }
 
     /**
@@ -49,11 +49,30 @@ public final class Verifier {
 
     /** A verifier that proves everything anew and asks a second solver about every proof. */
     public Verifier(Options options, Progress progress, Reader reader, SecondSolver second) {
-        this(new Backend.Setup(options, progress, reader, ProofStore.none(), Optional.of(second)));
+        this(new Backend.Setup(
+                options, progress, reader, ProofStore.none(), Optional.of(second), Backend.Inference.SUGGEST));
     }
 
     private Verifier(Backend.Setup setup) {
         this.setup = setup;
+    }
+
+    /**
+     * A new verifier with the settings of this one, which is cancelled on its own. One that comes from a constructor
+     * proves from the stated invariants, and only suggests others in its advice.
+     *
+     * @param infers true to infer and prove missing invariants, as {@code earshot verify} does; false not to search
+     *     for them at all, as with {@code --no-infer}
+     * @see Report#inferred()
+     */
+    public Verifier inferring(boolean infers) {
+        return new Verifier(new Backend.Setup(
+                setup.options(),
+                setup.progress(),
+                setup.reader(),
+                setup.store(),
+                setup.second(),
+                infers ? Backend.Inference.PROVE : Backend.Inference.OFF));
     }
 
     /**

@@ -62,6 +62,7 @@ final class Session implements AutoCloseable {
 
     private final KeptRuns kept;
     private final boolean verifying;
+    private final boolean inferring;
     private final Child child;
     private final Runner runner;
     private final Job search;
@@ -76,7 +77,8 @@ final class Session implements AutoCloseable {
     private Optional<Asked> asked = Optional.empty();
 
     /** @param verifying whether algorithms are verified without being asked */
-    Session(Console console, List<Path> classPath, KeptRuns kept, boolean verifying) {
+    Session(Console console, List<Path> classPath, KeptRuns kept, boolean verifying, boolean inferring) {
+        this.inferring = inferring;
         this.kept = kept;
         this.verifying = verifying;
         this.child = new Child(console, Worker.command(console, classPath, IMPATIENT), RUN_PATIENCE);
@@ -220,8 +222,8 @@ final class Session implements AutoCloseable {
         verification.start(protocol, verifying(protocol));
     }
 
-    private static Call verifying(String protocol) {
-        return new Call(Task.VERIFY, Form.EMPTY.with("protocol", protocol), List.of());
+    private Call verifying(String protocol) {
+        return new Call(Task.VERIFY, Form.EMPTY.with("protocol", protocol).with("infer", inferring), List.of());
     }
 
     /** Class files have changed: nothing that was computed from the old ones is shown again. */

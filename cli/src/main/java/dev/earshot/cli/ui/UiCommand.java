@@ -70,6 +70,9 @@ public final class UiCommand implements Command {
     @Option(names = "--no-verify", description = "Verify only when the page asks for it.")
     boolean noVerify;
 
+    @Option(names = "--no-infer", description = "Prove from the stated invariants alone, and infer no others.")
+    boolean noInfer;
+
     @Mixin
     Help help = new Help();
 
@@ -80,7 +83,7 @@ public final class UiCommand implements Command {
         }
         List<Path> places = classPath.places(console);
         ClassFiles loaded = ClassFiles.in(places);
-        try (Session session = new Session(console, places, new KeptRuns(console, runs), !noVerify);
+        try (Session session = new Session(console, places, new KeptRuns(console, runs), !noVerify, !noInfer);
                 Server server = listening(console, session)) {
             begin(console, session);
             Thread watcher = new Thread(() -> watch(loaded, session), "earshot-ui-classes");

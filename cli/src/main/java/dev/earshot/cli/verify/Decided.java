@@ -34,7 +34,9 @@ public final class Decided implements AutoCloseable {
     private final Console console;
     private final Path folder;
     private final BufferedWriter file;
-    private final List<String> lines = new ArrayList<>();
+    /** By obligation, as inference decides them again. */
+    private final Map<String, String> lines = new LinkedHashMap<>();
+
     private final List<ClaimReport> advised = new ArrayList<>();
     private Optional<Map.Entry<String, Trace>> refutation = Optional.empty();
     private String protocol = "";
@@ -81,7 +83,9 @@ public final class Decided implements AutoCloseable {
             // what is cancelled comes back as unknown, and was not decided
             return;
         }
-        lines.add("  " + decided.verdict().strength() + "   " + decided.name() + "   " + decided.where() + "\n");
+        lines.put(
+                decided.name(),
+                "  " + decided.verdict().strength() + "   " + decided.name() + "   " + decided.where() + "\n");
         if (file == null) {
             return;
         }
@@ -106,7 +110,7 @@ public final class Decided implements AutoCloseable {
         isInterrupted = true;
         console.err()
                 .print("interrupted; of " + protocol + " " + Words.count(lines.size(), "obligation")
-                        + " had been decided, and no claim\n" + String.join("", lines));
+                        + " had been decided, and no claim\n" + String.join("", lines.values()));
         console.err().flush();
         console.err()
                 .print(refutation

@@ -80,6 +80,9 @@ public final class VerifyCommand implements Command {
                     "Only search small groups for counterexamples: an answer takes seconds. Other claims are unknown, unless their proofs are cached.")
     boolean quick;
 
+    @Option(names = "--no-infer", description = "Prove from the stated invariants alone, and infer no others.")
+    boolean noInfer;
+
     @Option(
             names = "--obligations",
             description = "List every proof obligation with its effort, and show every counterexample in full.")
@@ -329,9 +332,10 @@ public final class VerifyCommand implements Command {
         Reader reader = SourceFolders.reader(console.directory());
         try (VerifyProgress told = new VerifyProgress(console, protocol, decided);
                 CommandSolver solver = second == null ? null : new CommandSolver(second)) {
-            Verifier verifier = solver == null
+            Verifier stated = solver == null
                     ? new Verifier(options, told, reader, store)
                     : new Verifier(options, told, reader, solver);
+            Verifier verifier = stated.inferring(!noInfer);
             return told.during(
                     () -> {
                         decided.tell();

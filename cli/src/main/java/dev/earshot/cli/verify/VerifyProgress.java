@@ -66,6 +66,12 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
         progress.say(soFar(protocol.name(), obligations, isRefuted.get()));
     }
 
+    @Override
+    public void inferring() {
+        progress.say("so far   " + protocol.name()
+                + ": no run breaks a claim; inferring invariants (--no-infer skips this)");
+    }
+
     /** The verdicts come later, so the line avoids their words. */
     static String soFar(String protocol, List<ObligationReport> obligations, boolean isRefuted) {
         String count = Words.count(obligations.size(), "obligation");

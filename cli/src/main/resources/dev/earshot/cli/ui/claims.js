@@ -93,5 +93,7 @@ export function verdicts() {
       summary({ class: 'good' }, `✓ ${held.length === all.length ? 'all' : `${held.length} of`} ${all.length} proved or reached`,
         held.some((claim) => claim.holdsIf) && ', some under premises'),
       list(held)),
+    isOurs && outcome.inferred?.length > 0 && details({ id: 'inferred' },
+      summary('Inferred, to paste into specify'), pre(outcome.inferred.join('\n'))),
     (!isOurs || outcome.error) && action('Verify', verify));
 }

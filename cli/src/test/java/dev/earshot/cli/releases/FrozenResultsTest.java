@@ -9,14 +9,23 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import dev.earshot.runtime.experiment.report.ComparedRuns;
 import dev.earshot.runtime.experiment.report.Comparison;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.Reader;
+import dev.earshot.verifier.report.Format;
 import dev.earshot.verifier.report.Reports;
 import java.io.IOException;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -178,25 +187,19 @@ class FrozenResultsTest {
 
     @Tag("slow")
     @Test
-    void the_report_of_an_open_claim_has_all_the_fields_that_it_had() throws IOException {
+    void the_report_of_an_open_claim_has_all_the_fields_that_it_had() throws Exception {
         JsonNode stored = JSON.readTree(Release.FOURTH.file("report.json").toFile());
 
-        Answered ran = Answered.in(
-                folder,
-                "verify",
-                "library.Levels",
-                "-P",
-                "f=1",
-                "--claim",
-                "never fired",
-                "--cases",
-                10,
-                "--format",
-                "json",
-                "--classpath",
-                Release.FOURTH.file("classes.jar"));
+        Report open;
+        // the command now proves this claim, and a program still gets the advice
+        try (URLClassLoader loader = Release.loader(Release.FOURTH.file("classes.jar"))) {
+            open = new Verifier(Options.usual().validating(10), Progress.none(), Reader.create())
+                    .verify(Protocol.of(loader.loadClass("library.Levels"), Map.of("f", 1)), Set.of("never fired"));
+        }
 
-        assertThat(fields(JSON.readTree(ran.out())))
+        assertThat(fields(JSON.readTree(Reports.of(List.of(open))
+                        .replayedBy(run -> Optional.of("earshot replay"))
+                        .render(Format.JSON))))
                 .contains(".reports[].claims[].verdict.diagnosis.paste[] STRING")
                 .containsAll(fields(stored));
         assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();

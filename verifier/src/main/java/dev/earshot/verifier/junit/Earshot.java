@@ -20,10 +20,16 @@ import org.junit.jupiter.api.DynamicTest;
  * }
  * }</pre>
  *
- * <p>Where no verifier is given, it is {@link Verifier#Verifier()}, which proves everything anew.
+ * <p>Where no verifier is given, it is {@link Verifier#Verifier()}, which proves everything anew. It
+ * {@linkplain Verifier#inferring infers} missing invariants, unless the system property {@code earshot.noInfer} is
+ * {@code true}.
  */
 public final class Earshot {
     private Earshot() {}
+
+    private static ProtocolVerifier usual() {
+        return new Verifier().inferring(!Boolean.getBoolean("earshot.noInfer"))::verify;
+    }
 
     /**
      * Verifies the protocol of a class. Its parameters get the smallest values that it allows, as on the command line;
@@ -32,12 +38,12 @@ public final class Earshot {
      * @throws dev.earshot.specs.ProtocolException if the class is not a protocol
      */
     public static Verification verify(Class<?> type) {
-        return verify(new Verifier()::verify, type);
+        return verify(usual(), type);
     }
 
     /** Verifies the protocol whose processes the supplier creates. */
     public static <P extends RoundProcess<?, ?>> Verification verify(Supplier<P> maker) {
-        return verify(new Verifier()::verify, maker);
+        return verify(usual(), maker);
     }
 
     /**

@@ -2,7 +2,10 @@ package dev.earshot.verifier.junit;
 
 import dev.earshot.verifier.Verdict;
 
-/** A claim, by name, that is expected not to hold: what a negative test is about. */
+/**
+ * A claim, by name, that is expected not to hold: what a negative test is about. It is also met by the verdict from the
+ * stated invariants alone, so inference fails no such test.
+ */
 public final class Expectation {
     private final String claim;
     private final String wanted;

@@ -100,7 +100,7 @@ public final class Verification {
     public Verification assertExpected(Expectation expectation) {
         assertReadable();
         ClaimReport claim = named(expectation.claim());
-        if (!expectation.isMetBy(claim.verdict())) {
+        if (!expectation.isMetBy(claim.verdict()) && !isMetWithoutInference(expectation)) {
             throw failure(
                     "expected of " + title(claim) + ": " + expectation + "; found: "
                             + claim.verdict().strength()
@@ -108,6 +108,12 @@ public final class Verification {
                     claim);
         }
         return this;
+    }
+
+    private boolean isMetWithoutInference(Expectation expectation) {
+        return Accounting.inferred(report).stream()
+                .flatMap(inferred -> inferred.without().get().claims().stream())
+                .anyMatch(claim -> claim.name().equals(expectation.claim()) && expectation.isMetBy(claim.verdict()));
     }
 
     private void assertReadable() {

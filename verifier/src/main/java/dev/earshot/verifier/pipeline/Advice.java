@@ -2,6 +2,7 @@ package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -16,7 +17,6 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
-import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.util.HashMap;
@@ -47,13 +47,10 @@ final class Advice {
      * @param outcomes what the prover last answered, for the obligations that are not proved
      */
     <P extends RoundProcess<?, ?>> Advice(
-            List<ClaimReport> claims,
-            Protocol<P> protocol,
-            Session session,
-            Prover prover,
-            Options options,
-            List<Obligation> obligations,
-            Map<Obligation, Outcome> outcomes) {
+            List<ClaimReport> claims, Context<P> context, Map<Obligation, Outcome> outcomes) {
+        Protocol<P> protocol = context.protocol;
+        Session session = context.session;
+        Options options = context.options;
         this.refuted = refuted(claims);
         this.failed = claims.stream()
                 .flatMap(claim -> claim.obligations().stream())
@@ -61,15 +58,17 @@ final class Advice {
                 .map(ObligationReport::name)
                 .collect(Collectors.toSet());
         // a refutation is the answer, and inference cannot succeed beside it
-        Set<String> invalid = !options.quick() && refuted.isEmpty() ? invalid(claims, outcomes) : Set.of();
+        Set<String> invalid = context.inference == Backend.Inference.SUGGEST && !options.quick() && refuted.isEmpty()
+                ? invalid(claims, outcomes)
+                : Set.of();
         this.inference = once(() -> invalid.isEmpty()
                 ? Suggestions.Found.NONE
                 : Suggestions.of(
-                        protocol, Instances.of(protocol)::among, session, prover, invalid, Suggestions.EFFORT));
+                        protocol, Instances.of(protocol)::among, session, context.prover, invalid, Suggestions.EFFORT));
         this.asking = once(() -> new Asking(
                 new Adviser(protocol, session, options.proving(), invalid, inference),
                 session.system(),
-                obligations,
+                context.obligations,
                 outcomes,
                 failing(claims),
                 options));
@@ -85,6 +84,11 @@ final class Advice {
                 .filter(claim -> claim.verdict() instanceof Verdict.Refuted)
                 .map(ClaimReport::name)
                 .collect(Collectors.toSet());
+    }
+
+    /** Takes this as the advice on its claim. */
+    void adopt(ClaimReport advised) {
+        early.put(advised.name(), advised);
     }
 
     /** Advises on the claims that have an open obligation, and tells each as soon as it has its advice. */

@@ -3,6 +3,7 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Instances;
 import dev.earshot.verifier.Internals;
 import dev.earshot.verifier.Options;
@@ -10,6 +11,8 @@ import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
+import dev.earshot.verifier.counterexample.Execution;
+import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.independence.Readings;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Premises;
@@ -44,6 +47,8 @@ final class Context<P extends RoundProcess<?, ?>> {
     final Results results;
     final Scheduler scheduler;
     final Progress progress;
+    final Backend.Inference inference;
+    final Lemmas lemmas;
     final Instances<P> instances;
     final Culprits culprits;
     final Prover prover;
@@ -66,18 +71,19 @@ final class Context<P extends RoundProcess<?, ?>> {
             TransitionSystem read,
             TransitionSystem system,
             ProtocolCode code,
-            Options options,
             Results results,
             Scheduler scheduler,
-            Progress progress) {
+            Backend.Setup setup) {
         this.protocol = protocol;
         this.read = read;
         this.system = system;
         this.code = code;
-        this.options = options;
+        this.options = setup.options();
         this.results = results;
         this.scheduler = scheduler;
-        this.progress = progress;
+        this.progress = setup.progress();
+        this.inference = setup.inference();
+        this.lemmas = Lemmas.NONE;
         this.culprits = new Culprits(read);
         Instances<P> made = Instances.of(protocol);
         this.instances = new Instances<>(values -> withReading(made.loader().load(values)), made.parameters());
@@ -87,6 +93,58 @@ final class Context<P extends RoundProcess<?, ?>> {
                 .orElse(() -> SmallestGroups.of(prover, system));
         this.session = new Session(system, prover, groups);
         this.obligations = session.obligations();
+    }
+
+    private Context(Context<P> stated, Lemmas lemmas) {
+        this.protocol = stated.protocol;
+        this.read = stated.read;
+        this.code = stated.code;
+        this.options = stated.options;
+        this.results = stated.results;
+        this.scheduler = stated.scheduler;
+        this.progress = stated.progress;
+        this.inference = stated.inference;
+        this.culprits = stated.culprits;
+        this.instances = stated.instances;
+        this.lemmas = lemmas;
+        this.system = lemmas.addedTo(stated.system);
+        this.prover = scheduler.prover(options.proving());
+        this.session = new Session(system, prover, stated.session.groups());
+        this.obligations = session.obligations();
+    }
+
+    /** The same where these lemmas are claimed too. */
+    Context<P> with(Lemmas inferred) {
+        return new Context<>(this, inferred);
+    }
+
+    /** The entry of lemmas that prove everything, after no search has found a run against a claim. */
+    Results.Entry<Lemmas> storedLemmas() {
+        return results.of(
+                Lemmas.class,
+                () -> List.of(
+                        code.ofAll(),
+                        read,
+                        system,
+                        options.proving(),
+                        options.running(),
+                        List.of(
+                                options.runningInAll(),
+                                options.runningTogether(),
+                                options.largestRun(),
+                                options.phases(),
+                                options.states(),
+                                options.validationSeed())));
+    }
+
+    boolean isInferred(Obligation obligation) {
+        return lemmas.isGoalOf(obligation, system);
+    }
+
+    private Execution execute(Obligation obligation, Structure model) {
+        return isInferred(obligation)
+                ? new Execution.Undefined("the solver has a counterexample to what was inferred")
+                : new Counterexamples<>(instances.loader(), system).execute(obligation, model);
     }
 
     /** Parameters are read as symbols, so one reading serves the explorer for all their values. */
@@ -110,15 +168,15 @@ final class Context<P extends RoundProcess<?, ?>> {
         return form.withClaims(Set.of(claim)).withInvariants(Set.of(claim));
     }
 
-    Proofs<P> proofs(Prover with) {
-        return new Proofs<>(
+    Proofs proofs(Prover with) {
+        return new Proofs(
                 new Session(system, with, session.groups()),
                 with,
                 obligations,
                 options,
                 results,
                 scheduler,
-                new Counterexamples<>(instances.loader(), system),
+                this::execute,
                 culprits,
                 protocol.type().getName(),
                 this::tell);

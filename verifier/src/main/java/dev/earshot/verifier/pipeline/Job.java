@@ -5,17 +5,21 @@ import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Accounting;
 import dev.earshot.verifier.Backend;
+import dev.earshot.verifier.Inferred;
 import dev.earshot.verifier.Internals;
 import dev.earshot.verifier.Options;
+import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.Verifier;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.counterexample.UnreadCode;
 import dev.earshot.verifier.diagnosis.ReportNotes;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.routine.RoutineInvariants;
+import dev.earshot.verifier.session.Memo;
 import dev.earshot.verifier.session.Scheduler;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Certificate;
@@ -32,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 
 /**
  * One verification, from the class files to the report.
@@ -82,15 +87,11 @@ final class Job<P extends RoundProcess<?, ?>> {
         Translation<P> translation = translation(reading);
         Verdicts verdicts;
         try {
-            Context<P> context = new Context<>(
-                    protocol,
-                    reading.read().orElseThrow(),
-                    system,
-                    code,
-                    options,
-                    results,
-                    scheduler,
-                    setup.progress());
+            Context<P> stated =
+                    new Context<>(protocol, reading.read().orElseThrow(), system, code, results, scheduler, setup);
+            Context<P> context = setup.inference() == Backend.Inference.PROVE
+                    ? stated.storedLemmas().find().map(stated::with).orElse(stated)
+                    : stated;
             verdicts = new Verification<>(context, translation).verdicts();
         } catch (AssertionError e) {
             // if the code was misread, report that error, since it caused this one
@@ -140,7 +141,10 @@ final class Job<P extends RoundProcess<?, ?>> {
                 system.print(),
                 List.of(),
                 Accounting.claims(
-                        protocol, claims, scheduler.isCancelled() ? unchecked(verdicts.claims()) : verdicts.claims()),
+                        protocol,
+                        claims,
+                        scheduler.isCancelled() ? unchecked(verdicts.claims()) : verdicts.claims(),
+                        inferred(verdicts)),
                 ReportNotes.joined(List.of(
                         reading.notes(),
                         RoutineInvariants.notes(system),
@@ -153,6 +157,21 @@ final class Job<P extends RoundProcess<?, ?>> {
                 environment(),
                 opinion,
                 Duration.ofNanos(System.nanoTime() - start));
+    }
+
+    private Optional<Inferred> inferred(Verdicts verdicts) {
+        return verdicts.lemmas().isEmpty() && verdicts.open().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Inferred(
+                        verdicts.lemmas().statements(), verdicts.open(), withoutInference(protocol, claims, setup)));
+    }
+
+    /** Static, so that a report holds on to no solver. */
+    private static Supplier<Report> withoutInference(Protocol<?> protocol, Set<String> claims, Backend.Setup setup) {
+        Verifier verifier =
+                new Verifier(setup.options(), Progress.none(), setup.reader(), setup.store()).inferring(false);
+        Memo<Set<String>, Report> once = new Memo<>(asked -> verifier.verify(protocol, asked));
+        return () -> once.of(claims);
     }
 
     /** Which routine invariants were chosen. They have obligations like any other, so the choice is not trusted. */

@@ -1,12 +1,10 @@
 package dev.earshot.verifier.pipeline;
 
-import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Internals;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ObligationReport;
 import dev.earshot.verifier.Verdict;
-import dev.earshot.verifier.counterexample.Counterexamples;
 import dev.earshot.verifier.counterexample.Culprits;
 import dev.earshot.verifier.counterexample.Execution;
 import dev.earshot.verifier.counterexample.SmallNumbers;
@@ -41,6 +39,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -49,17 +48,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tasks that decide obligations. After the {@link Screening} each has a proof for all n, an executed counterexample
  * to induction, or neither.
- *
- * @param <P> the processes
  */
-final class Proofs<P extends RoundProcess<?, ?>> {
+final class Proofs {
     private final Session session;
     private final List<Obligation> obligations;
     private final Options options;
     private final Results results;
     private final Scheduler scheduler;
     private final Verdict.Proved proved;
-    private final Counterexamples<P> counterexamples;
+    private final BiFunction<Obligation, Structure, Execution> counterexamples;
     private final Culprits culprits;
     private final String className;
     private final BiConsumer<Obligation, ObligationReport> told;
@@ -102,7 +99,7 @@ final class Proofs<P extends RoundProcess<?, ?>> {
             Options options,
             Results results,
             Scheduler scheduler,
-            Counterexamples<P> counterexamples,
+            BiFunction<Obligation, Structure, Execution> counterexamples,
             Culprits culprits,
             String className,
             BiConsumer<Obligation, ObligationReport> told) {
@@ -428,9 +425,9 @@ final class Proofs<P extends RoundProcess<?, ?>> {
     }
 
     private Verdict executed(Obligation obligation, Structure structure) {
-        Execution execution = counterexamples.execute(obligation, structure);
+        Execution execution = counterexamples.apply(obligation, structure);
         if (execution instanceof Execution.Reproduced
-                && counterexamples.execute(obligation, SmallNumbers.in(structure, obligation))
+                && counterexamples.apply(obligation, SmallNumbers.in(structure, obligation))
                         instanceof Execution.Reproduced smaller) {
             execution = smaller;
         }

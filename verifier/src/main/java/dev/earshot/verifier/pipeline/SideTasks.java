@@ -126,7 +126,9 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
                         notes,
                         branches.map(BranchNotes::await).orElse(List.of()),
                         searched,
-                        ReportNotes.onSelfChecks(Meeting.note(explored).stream().toList()))));
+                        ReportNotes.onSelfChecks(Meeting.note(explored).stream().toList()))),
+                context.lemmas,
+                Optional.empty());
     }
 
     /** Assumptions and conditions that are known to be possible in larger groups only. */

@@ -45,7 +45,7 @@ final class Speculation<P extends RoundProcess<?, ?>> {
 
     private final Context<P> context;
     private final Prover prover;
-    private final Proofs<P> proofs;
+    private final Proofs proofs;
     private final FutureTask<Map<String, Unbroken>> exploring;
     private final RunSearches<P> runs;
 
@@ -88,7 +88,7 @@ final class Speculation<P extends RoundProcess<?, ?>> {
     }
 
     /** The proofs, unless a run has cancelled them. */
-    Optional<Proofs<P>> proofs() {
+    Optional<Proofs> proofs() {
         return prover.isCancelled() ? Optional.empty() : Optional.of(proofs);
     }
 

@@ -23,7 +23,9 @@ import dev.earshot.verifier.validation.PremiseCheck;
 import dev.earshot.verifier.validation.Validator;
 import dev.earshot.verifier.validation.Way;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.ToIntFunction;
@@ -50,7 +52,9 @@ final class Translation<P extends RoundProcess<?, ?>> {
     private final Scheduler scheduler;
     private final List<Future<List<Validated>>> parts = new ArrayList<>();
     private Optional<Future<Gaps>> forms = Optional.empty();
-    private Optional<Future<Steps>> premises = Optional.empty();
+
+    /** By system; inference adds a second one. */
+    private final Map<TransitionSystem, Future<Steps>> premises = new LinkedHashMap<>();
 
     /** On how many executed steps the premises held. */
     private record Steps(int count) {}
@@ -101,11 +105,11 @@ final class Translation<P extends RoundProcess<?, ?>> {
     /** Queues the tasks, and the check of the premises of these obligations of the system. */
     void start(TransitionSystem system, List<Obligation> obligations) {
         start();
-        if (premises.isEmpty()) {
-            premises = Optional.of(scheduler.later(
-                    "validation of the premises",
-                    () -> steps(new PremiseCheck<>(protocol, read, proved, system, obligations))));
-        }
+        premises.computeIfAbsent(
+                system,
+                any -> scheduler.later(
+                        "validation of the premises",
+                        () -> steps(new PremiseCheck<>(protocol, read, proved, system, obligations))));
     }
 
     private Steps steps(PremiseCheck<P> check) {
@@ -139,7 +143,7 @@ final class Translation<P extends RoundProcess<?, ?>> {
                     + " code, since a constructor does not accept their values; more cases make up for that");
         }
         notes.addAll(Workers.result(forms.orElseThrow()).notes());
-        premises.ifPresent(Workers::result);
+        premises.values().forEach(Workers::result);
         List<String> missed = new ArrayList<>();
         all.forEach(each -> missed.addAll(each.missed()));
         int passedOver = sum(all, Reached::passedOver);

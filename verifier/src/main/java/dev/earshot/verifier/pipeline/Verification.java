@@ -1,6 +1,7 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -15,13 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The order of the tasks that decide the claims of one protocol.
  *
  * <pre>
  * proofs, small groups ──┬─ all proved ───────────────────────────────────→ branches, runs, exploration ─→ verdicts
- * first exploration ─────┴─ else: runs against claims → proofs that are left → advice → more runs ───────↗
+ * first exploration ─────┴─ else: runs against claims → proofs that are left → more runs → inference ────↗
  * </pre>
  *
  * @param <P> the processes
@@ -52,9 +55,17 @@ final class Verification<P extends RoundProcess<?, ?>> {
         crossChecks.run();
         RunSearches<P> runs = speculation.firstRuns();
         Map<Obligation, Decision> decided = decide(speculation.proofs(), attempted, runs);
-        boolean areTrue = runs.isUndecided() && adviseEarly(decided);
+        Strengthening<P> strengthening = new Strengthening<>(context, decided);
+        boolean infers = context.inference == Backend.Inference.PROVE
+                && context.lemmas.isEmpty()
+                && !context.options.quick()
+                && strengthening.mayHelp();
+        boolean areTrue = !infers && runs.isUndecided() && adviseEarly(decided);
         if (!areTrue) {
             runs.last();
+        }
+        if (infers && runs.isUndecided() && !context.scheduler.isCancelled()) {
+            return inferred(strengthening.searched(), runs);
         }
         return new SideTasks<>(context, decided, runs.broken().isEmpty() && areProved(decided))
                 .verdicts(
@@ -65,19 +76,41 @@ final class Verification<P extends RoundProcess<?, ?>> {
                                 : runs.notes());
     }
 
+    private Verdicts inferred(Strengthening.Result<P> result, RunSearches<P> runs) {
+        Context<P> stronger = result.context();
+        translation.start(stronger.system, stronger.obligations);
+        boolean isAllProved = areProved(result.decided());
+        if (isAllProved) {
+            context.storedLemmas().keep(stronger.lemmas);
+        }
+        UnaryOperator<List<ClaimReport>> advising = claims -> {
+            Advice advice = advice(stronger, claims, result.decided());
+            result.open()
+                    .ifPresent(open -> claims.forEach(
+                            claim -> OpenStep.of(stronger, open, claim).ifPresent(advice::adopt)));
+            return advice.advised(claims);
+        };
+        List<String> notes = isAllProved
+                ? List.of()
+                : Stream.concat(runs.notes().stream(), result.notes().stream()).toList();
+        return new SideTasks<>(stronger, result.decided(), isAllProved)
+                .verdicts(runs, advising, notes)
+                .leaving(result.open().map(open -> open.claim()));
+    }
+
     /** Decides the obligations where the speculation has not proved all, with the cheap searches for runs. */
     private Map<Obligation, Decision> decide(
-            Optional<Proofs<P>> begun, Optional<Map<Obligation, Decision>> attempted, RunSearches<P> runs) {
-        Proofs<P> anew = context.proofs(context.prover);
+            Optional<Proofs> begun, Optional<Map<Obligation, Decision>> attempted, RunSearches<P> runs) {
+        Proofs anew = context.proofs(context.prover);
         boolean passesSmallGroups =
                 begun.isEmpty() ? runs.broken().isEmpty() && anew.refuted().isEmpty() : attempted.isPresent();
         if (passesSmallGroups) {
             runs.beforeLongProofs();
         }
         // the speculation counts only if it has done just what would have been done after these runs
-        Optional<Proofs<P>> counted =
+        Optional<Proofs> counted =
                 begun.filter(any -> attempted.isEmpty() || runs.broken().isEmpty());
-        Proofs<P> proofs = counted.orElse(anew);
+        Proofs proofs = counted.orElse(anew);
         Map<Obligation, Decision> decided = counted.flatMap(any -> attempted).orElseGet(() -> {
             runs.beforeProofs(context.obligations, proofs.refuted(), proofs::remainder);
             return proofs.decide(runs.broken().keySet());
@@ -95,7 +128,7 @@ final class Verification<P extends RoundProcess<?, ?>> {
         List<ClaimReport> claims = new Conclusions(
                         context.system, context.protocol, decided, Map.of(), Set.of(), false, context.culprits)
                 .claims();
-        Advice begun = advice(claims, decided);
+        Advice begun = advice(context, claims, decided);
         earlyAdvice = Optional.of(begun);
         begun.giveEarly(claims, claim -> {
             if (!context.scheduler.isCancelled()) {
@@ -105,25 +138,18 @@ final class Verification<P extends RoundProcess<?, ?>> {
         return begun.lacksOnlyInvariants();
     }
 
-    private Advice advice(List<ClaimReport> claims, Map<Obligation, Decision> decided) {
+    private static Advice advice(Context<?> context, List<ClaimReport> claims, Map<Obligation, Decision> decided) {
         Map<Obligation, Outcome> outcomes = new LinkedHashMap<>();
         decided.forEach((obligation, decision) -> decision.outcome()
                 .filter(any -> !decision.isProved())
                 .ifPresent(outcome -> outcomes.put(obligation, outcome)));
-        return new Advice(
-                claims,
-                context.protocol,
-                context.session,
-                context.prover,
-                context.options,
-                context.obligations,
-                outcomes);
+        return new Advice(claims, context, outcomes);
     }
 
     private List<ClaimReport> advised(List<ClaimReport> claims, Map<Obligation, Decision> decided) {
         return earlyAdvice
                 .filter(it -> it.fits(claims))
-                .orElseGet(() -> advice(claims, decided))
+                .orElseGet(() -> advice(context, claims, decided))
                 .advised(claims);
     }
 

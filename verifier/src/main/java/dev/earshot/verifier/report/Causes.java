@@ -3,6 +3,8 @@ package dev.earshot.verifier.report;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Inferred;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -56,7 +58,7 @@ public final class Causes {
         this.report = report;
         List<ClaimReport> failing = report.claims().stream()
                 .filter(claim -> !claim.verdict().isGood())
-                .sorted(Comparator.comparingInt(Causes::rank))
+                .sorted(Comparator.comparingInt(Causes::rank).thenComparing(claim -> !isOpenGoal(claim)))
                 .toList();
         for (ClaimReport claim : failing) {
             causes.stream()
@@ -90,6 +92,11 @@ public final class Causes {
             return 4;
         }
         return Explanation.isAuxiliary(claim) ? 6 : 5;
+    }
+
+    /** Whether inference stopped at this claim. A lemma for it may close the others, so they are not explained. */
+    private boolean isOpenGoal(ClaimReport claim) {
+        return Accounting.inferred(report).flatMap(Inferred::open).equals(Optional.of(claim.name()));
     }
 
     private static boolean follows(ClaimReport claim, ClaimReport cause) {
@@ -161,7 +168,9 @@ public final class Causes {
         for (ClaimReport cause : causes) {
             lines += explanation(cause, Replays.none()).lines().count();
             if (!explained.isEmpty()
-                    && (lines > EXPLAINED_LINES || causes.get(0).verdict() instanceof Verdict.Refuted)) {
+                    && (lines > EXPLAINED_LINES
+                            || causes.get(0).verdict() instanceof Verdict.Refuted
+                            || isOpenGoal(causes.get(0)))) {
                 break;
             }
             explained.add(cause);

@@ -42,6 +42,10 @@ final class HtmlProtocol {
         if (!report.claims().isEmpty()) {
             claims();
         }
+        if (!report.inferred().isEmpty()) {
+            page.element("h3", "Inferred, to paste into specify");
+            page.element("pre", String.join("\n", report.inferred())).line();
+        }
         if (!report.notes().isEmpty()) {
             page.element("h3", "Notes").open("ul");
             report.notes().forEach(note -> page.element("li", note));

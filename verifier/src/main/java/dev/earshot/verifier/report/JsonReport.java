@@ -76,6 +76,9 @@ final class JsonReport {
         if (Accounting.claimsNothing(report)) {
             node.put("nothingClaimed", Accounting.nothingClaimed(report));
         }
+        if (!report.inferred().isEmpty()) {
+            node.set("inferred", JsonTrees.array(report.inferred(), NODES::textNode));
+        }
         node.set("notes", JsonTrees.array(report.notes(), NODES::textNode));
         report.secondOpinion().ifPresent(opinion -> node.set("secondOpinion", secondOpinion(opinion)));
         return node;

@@ -104,6 +104,7 @@ final class SarifReport {
                         claim.verdict().isGood() || causes.consequence(claim).isPresent())
                 .map(claim -> claim.name() + ": " + TextReport.verdict(report, claim))
                 .forEach(line -> note(report, line));
+        report.inferred().forEach(statement -> note(report, "inferred: " + statement));
         report.notes().forEach(line -> note(report, line));
     }
 

@@ -152,6 +152,10 @@ final class TextReport {
     }
 
     private static String closing(StringBuilder text, Report report, List<String> notes) {
+        if (!report.inferred().isEmpty()) {
+            text.append("\ninferred; paste this into specify, and it is not searched again:\n");
+            report.inferred().forEach(statement -> text.append(statement.indent(4)));
+        }
         if (!notes.isEmpty()) {
             text.append('\n');
             notes.forEach(note -> text.append("note: ").append(note).append('\n'));

@@ -120,14 +120,14 @@ class ProvisionalTest {
         AtomicBoolean wasProved = new AtomicBoolean();
         try (Scheduler scheduler = new Scheduler(1, (done, total, task) -> {})) {
             Prover prover = scheduler.prover(options.proving());
-            Proofs<Sinking> proofs = new Proofs<>(
+            Proofs proofs = new Proofs(
                     new Session(system, prover),
                     prover,
                     List.of(planted),
                     options,
                     new Results(store, () -> false),
                     scheduler,
-                    new Counterexamples<>(Instances.of(protocol).loader(), system),
+                    new Counterexamples<>(Instances.of(protocol).loader(), system)::execute,
                     new Culprits(system),
                     "Planted",
                     (obligation, report) -> {});

@@ -45,6 +45,7 @@ final class Verdicts {
                         Progress.none(),
                         SourceFolders.reader(console.directory()),
                         store)
+                .inferring(Boolean.parseBoolean(form.text("infer")))
                 .verify(protocol);
         List<Draft> runs = new ArrayList<>();
         List<Json> claims = new ArrayList<>();
@@ -84,6 +85,11 @@ final class Verdicts {
         List<String> refusals = claimsNothing
                 ? List.of(Accounting.nothingClaimed(report))
                 : report.refusals().stream().map(Report.Refusal::text).toList();
-        return new Done(Json.of("claims", claims).and("refusals", refusals).toString(), runs);
+        return new Done(
+                Json.of("claims", claims)
+                        .and("refusals", refusals)
+                        .and("inferred", report.inferred())
+                        .toString(),
+                runs);
     }
 }

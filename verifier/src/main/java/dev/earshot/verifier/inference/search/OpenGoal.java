@@ -34,15 +34,18 @@ final class OpenGoal {
                         ? it.kind() == Obligation.Kind.KEPT && it.claim().equals(failed.claim())
                         : it.name().equals(failed.name()))
                 .toList();
-        for (int n : failed.kind() == Obligation.Kind.POSSIBLE ? List.<Integer>of() : groups) {
-            for (Obligation each : candidates) {
-                Sequent sequent = each.alternatives().get(0);
-                List<Labelled> given = new ArrayList<>(sequent.hypotheses());
-                believed.apply(each.round())
-                        .forEach(formula -> given.add(new Labelled("believed " + given.size(), formula)));
-                if (prover.refute(new Sequent(sequent.name(), given, sequent.goal()), n)
-                        instanceof SearchResult.Found found) {
-                    return new Search.Open(failed.claim(), asked, each, Optional.of(found.structure()));
+        // a stronger property that is open too may exclude every step
+        for (IntFunction<List<Term>> assumed : List.<IntFunction<List<Term>>>of(believed, round -> List.of())) {
+            for (int n : failed.kind() == Obligation.Kind.POSSIBLE ? List.<Integer>of() : groups) {
+                for (Obligation each : candidates) {
+                    Sequent sequent = each.alternatives().get(0);
+                    List<Labelled> given = new ArrayList<>(sequent.hypotheses());
+                    assumed.apply(each.round())
+                            .forEach(formula -> given.add(new Labelled("believed " + given.size(), formula)));
+                    if (prover.refute(new Sequent(sequent.name(), given, sequent.goal()), n)
+                            instanceof SearchResult.Found found) {
+                        return new Search.Open(failed.claim(), asked, each, Optional.of(found.structure()));
+                    }
                 }
             }
         }

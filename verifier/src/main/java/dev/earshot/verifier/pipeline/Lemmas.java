@@ -1,0 +1,133 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.inference.search.Search;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.store.StoredTerm;
+import dev.earshot.verifier.transition.CodePlace;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * All that a verification takes from the search for invariants, in a form that can be stored. It can only add to what
+ * is to be proved, so a faulty search cannot weaken a claim.
+ *
+ * @param statements Java for the author
+ */
+record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> statements) {
+    static final Lemmas NONE = new Lemmas(List.of(), List.of(), List.of());
+
+    private static final CodePlace PLACE = new CodePlace("inferred", 0);
+
+    /** An invariant, by the rounds at whose start it holds. */
+    record Invariant(String name, boolean isSinceStart, Map<Integer, StoredTerm> at) {}
+
+    /** What holds after a good round besides what its author states. */
+    record Step(int termination, int link, Map<Integer, StoredTerm> at) {}
+
+    /** What the search adds to the system. */
+    static Lemmas of(Search.Found found, TransitionSystem system) {
+        TransitionSystem stronger = found.addedTo(system);
+        List<Invariant> invariants = stronger.presence().stream()
+                .skip(system.presence().size())
+                .map(it -> new Invariant(it.name(), it.kind() == StatedClaim.Kind.INVARIANT_SINCE_START, stored(it)))
+                .toList();
+        List<Step> steps = new ArrayList<>();
+        for (int t = 0; t < system.terminations().size(); t++) {
+            List<GoodRounds.Link> stated = system.terminations().get(t).links();
+            for (int link = 0; link < stated.size() - 1; link++) {
+                StatedClaim reached =
+                        stronger.terminations().get(t).links().get(link).reached();
+                if (!reached.equals(stated.get(link).reached())) {
+                    steps.add(new Step(t, link, stored(reached)));
+                }
+            }
+        }
+        return new Lemmas(invariants, steps, found.statements());
+    }
+
+    private static Map<Integer, StoredTerm> stored(StatedClaim claim) {
+        Map<Integer, StoredTerm> at = new TreeMap<>();
+        claim.at().forEach(each -> at.put(each.round(), StoredTerm.of(each.formula())));
+        return at;
+    }
+
+    boolean isEmpty() {
+        return invariants.isEmpty() && steps.isEmpty();
+    }
+
+    /** The invariants as claims. */
+    List<StatedClaim> claims() {
+        return invariants.stream()
+                .map(it -> new StatedClaim(
+                        it.isSinceStart() ? StatedClaim.Kind.INVARIANT_SINCE_START : StatedClaim.Kind.INVARIANT,
+                        it.name(),
+                        PLACE,
+                        it.at().entrySet().stream()
+                                .map(at -> new StatedClaim.At(
+                                        at.getKey(), at.getValue().term(), List.of()))
+                                .toList()))
+                .toList();
+    }
+
+    /** Whether the goal of the obligation is inferred, so that no code can evaluate it. */
+    boolean isGoalOf(Obligation obligation, TransitionSystem system) {
+        if (obligation.kind() != Obligation.Kind.LINK) {
+            return invariants.stream().anyMatch(it -> it.name().equals(obligation.claim()));
+        }
+        return steps.stream().anyMatch(step -> {
+            GoodRounds chain = system.terminations().get(step.termination());
+            return chain.name().equals(obligation.claim())
+                    && chain.links()
+                            .get(step.link())
+                            .reached()
+                            .name()
+                            .equals(obligation.alternatives().get(0).goal().label());
+        });
+    }
+
+    TransitionSystem addedTo(TransitionSystem system) {
+        List<GoodRounds> chains = new ArrayList<>(system.terminations());
+        steps.forEach(step -> chains.set(step.termination(), with(step, chains.get(step.termination()))));
+        return new TransitionSystem(
+                        system.name(),
+                        system.variables(),
+                        system.parameters(),
+                        system.constraints(),
+                        system.initial(),
+                        system.rounds(),
+                        system.presence(),
+                        system.assumptions(),
+                        system.enforced(),
+                        system.claims(),
+                        chains)
+                .withFound(claims());
+    }
+
+    private static GoodRounds with(Step step, GoodRounds chain) {
+        List<GoodRounds.Link> links = new ArrayList<>(chain.links());
+        StatedClaim stated = links.get(step.link()).reached();
+        List<StatedClaim.At> both = new ArrayList<>();
+        for (StatedClaim.At at : stated.at()) {
+            Term more = Optional.ofNullable(step.at().get(at.round()))
+                    .map(StoredTerm::term)
+                    .orElse(Literal.TRUE);
+            both.add(new StatedClaim.At(
+                    at.round(), Terms.and(at.formula(), more), at.defined(), at.lines(), at.definitions()));
+        }
+        links.set(
+                step.link(),
+                new GoodRounds.Link(
+                        links.get(step.link()).conditions(),
+                        new StatedClaim(stated.kind(), stated.name(), stated.where(), both, stated.guidance())));
+        return new GoodRounds(chain.name(), chain.where(), chain.start(), links);
+    }
+}
