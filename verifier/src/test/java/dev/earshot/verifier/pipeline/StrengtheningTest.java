@@ -42,6 +42,12 @@ class StrengtheningTest {
     }
 
     private static Strengthening.Result<Fuse> with(String name, Term formula) {
+        Lemmas lemmas = new Lemmas(
+                List.of(new Lemmas.Invariant(name, false, Map.of(0, StoredTerm.of(formula)))), List.of(), List.of());
+        return proved(FUSE, lemmas);
+    }
+
+    private static Strengthening.Result<Fuse> proved(Protocol<Fuse> protocol, Lemmas lemmas) {
         Backend.Setup setup = new Backend.Setup(
                 ToyBudget.options(),
                 Progress.none(),
@@ -49,14 +55,13 @@ class StrengtheningTest {
                 ProofStore.none(),
                 Optional.empty(),
                 Backend.Inference.PROVE);
-        Lemmas lemmas = new Lemmas(
-                List.of(new Lemmas.Invariant(name, false, Map.of(0, StoredTerm.of(formula)))), List.of(), List.of());
+        TransitionSystem system = Reader.create().read(protocol).system().orElseThrow();
         try (Scheduler scheduler = new Scheduler(1, (done, total, task) -> {})) {
             Context<Fuse> stated = new Context<>(
-                    FUSE,
-                    SYSTEM,
-                    SYSTEM,
-                    new ProtocolCode(FUSE),
+                    protocol,
+                    system,
+                    system,
+                    new ProtocolCode(protocol),
                     new Results(setup.store(), () -> false),
                     scheduler,
                     setup);
@@ -92,5 +97,24 @@ class StrengtheningTest {
     void a_lemma_with_the_name_of_a_claim_or_about_the_next_state_is_rejected() {
         assertRejected(with("never fired", CALM), "\"never fired\" is no new claim about a state");
         assertRejected(with("planted", SYSTEM.after(0, CALM)), "\"planted\" is no new claim about a state");
+    }
+
+    private static Strengthening.Result<Fuse> between(StateClaim<Fuse> stated, Term inferred) {
+        Protocol<Fuse> ending = Protocol.of(
+                Fuse::new,
+                spec -> spec.termination("ends").then("first", stated).then("quiet", g -> g.none(p -> p.fired)));
+        return proved(
+                ending,
+                new Lemmas(List.of(), List.of(new Lemmas.Step(0, 0, Map.of(0, StoredTerm.of(inferred)))), List.of()));
+    }
+
+    @Test
+    void a_step_of_a_termination_is_proved_too_and_replaces_nothing_that_is_stated() {
+        Term disarmed = formula(g -> g.none(p -> p.armed));
+
+        assertThat(Verification.areProved(between(g -> true, disarmed).decided()))
+                .isTrue();
+        assertRejected(between(g -> true, CALM), "with it, ");
+        assertRejected(between(g -> g.forAll(p -> p.age == 1), disarmed), "with it, ");
     }
 }
