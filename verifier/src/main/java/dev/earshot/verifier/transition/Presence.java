@@ -2,6 +2,8 @@ package dev.earshot.verifier.transition;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
+import dev.earshot.verifier.formula.Binder;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
@@ -33,9 +35,12 @@ import java.util.function.UnaryOperator;
 public final class Presence {
     private static final int TRIES = 400;
 
-    /** Where the condition function holds, or has the constant, the flag is set. */
+    /** Where the condition function holds, or has the constant, the flag is set; without a condition, always. */
     private record Fact(Function condition, Term constant, Function flag) {
         Term premise(Term process, Tense moment) {
+            if (condition == null) {
+                return Literal.TRUE;
+            }
             Term value = Terms.apply(moment.of(condition), process);
             return constant == null ? value : Terms.eq(value, constant);
         }
@@ -46,7 +51,9 @@ public final class Presence {
 
         String name() {
             String field = flag.name().substring(0, flag.name().lastIndexOf(".set"));
-            return field + " is set where " + condition.name() + (constant == null ? "" : " is " + constant);
+            return condition == null
+                    ? field + " is set"
+                    : field + " is set where " + condition.name() + (constant == null ? "" : " is " + constant);
         }
     }
 
@@ -149,7 +156,7 @@ public final class Presence {
     }
 
     private TransitionSystem withFacts() {
-        List<Fact> facts = inductive(candidates());
+        List<Fact> facts = facts();
         Known known = new Known(facts);
         TransitionSystem simplified = simplified(known);
         List<Fact> used = facts.stream().filter(known.used::contains).toList();
@@ -180,6 +187,30 @@ public final class Presence {
                 simplified.enforced(),
                 simplified.claims(),
                 simplified.terminations());
+    }
+
+    /**
+     * A field may be always set only because another is set where its condition holds, and the reverse, as when they are
+     * copied to each other inside records. Facts without a condition are used only then.
+     */
+    private List<Fact> facts() {
+        List<Fact> conditional = inductive(candidates());
+        List<Fact> all = new ArrayList<>();
+        flags().stream()
+                .filter(flag ->
+                        flag.parameters().size() == 1 && value(system.initial().updates(), flag) == Literal.TRUE)
+                .forEach(flag -> all.add(new Fact(null, null, flag)));
+        if (all.isEmpty()) {
+            return conditional;
+        }
+        all.addAll(candidates());
+        List<Fact> found = inductive(all);
+        List<Fact> mutual = found.stream()
+                .filter(fact -> fact.condition() == null || !found.contains(new Fact(null, null, fact.flag())))
+                .toList();
+        return mutual.stream().anyMatch(fact -> fact.condition() != null && !conditional.contains(fact))
+                ? mutual
+                : conditional;
     }
 
     private List<Fact> candidates() {
@@ -214,7 +245,7 @@ public final class Presence {
     }
 
     private static Term goal(Fact fact, List<Layout.Update> updates) {
-        Term condition = value(updates, fact.condition());
+        Term condition = fact.condition() == null ? Literal.TRUE : value(updates, fact.condition());
         Term premise = fact.constant() == null ? condition : Terms.eq(condition, fact.constant());
         return Terms.implies(premise, value(updates, fact.flag()));
     }
@@ -223,15 +254,43 @@ public final class Presence {
         Term goal = goal(fact, round.updates());
         Set<Term> hypotheses = new LinkedHashSet<>();
         Rewriting.visit(goal, part -> {
+            if (part instanceof Bind some
+                    && some.is(Binder.EXISTS)
+                    && some.variables().size() == 1) {
+                hypotheses.addAll(ifNone(some, goal));
+            }
             if (part instanceof Apply apply && apply.arguments().size() == 1) {
                 for (Fact known : assumed) {
-                    if (apply.is(known.condition()) || apply.is(known.flag())) {
+                    if (apply.symbol() == known.condition() || apply.is(known.flag())) {
                         hypotheses.add(known.at(apply.argument(0), Tense.NOW));
                     }
                 }
             }
         });
         return Terms.implies(Terms.and(List.copyOf(hypotheses)), goal);
+    }
+
+    /** A loop finds no message only if their number is 0: what that means for the comparisons in the formula. */
+    private static List<Term> ifNone(Bind some, Term formula) {
+        UnaryOperator<Term> emptied = Rewriting.rewriter(part -> part instanceof Bind count
+                        && count.is(Binder.COUNT)
+                        && some.variable().sort() == Sort.PID
+                        && count.free().equals(some.free())
+                        && Rewriting.instantiate(count, some.variables()) == some.body()
+                ? Terms.integer(0)
+                : part);
+        List<Term> facts = new ArrayList<>();
+        Rewriting.visit(formula, part -> {
+            if (part instanceof Apply test
+                    && test.sort() == Sort.BOOL
+                    && test.arity() == 2
+                    && test.argument(0).sort() == Sort.INT
+                    && emptied.apply(test) != test) {
+                facts.add(Terms.or(some, Terms.eq(test, emptied.apply(test))));
+                facts.add(Terms.le(Terms.integer(0), Terms.n()));
+            }
+        });
+        return facts;
     }
 
     private TransitionSystem simplified(Known known) {
@@ -281,7 +340,7 @@ public final class Presence {
                 return false;
             }
             for (Fact fact : byFlag.get(flag)) {
-                if (holding.contains(fact.premise(apply.argument(0), moments.get(flag)))) {
+                if (fact.condition() == null || holding.contains(fact.premise(apply.argument(0), moments.get(flag)))) {
                     used.add(fact);
                     return true;
                 }
