@@ -79,6 +79,8 @@ class ArchitectureTest {
             .resideOutsideOfPackages(
                     "dev.earshot.verifier.smt..",
                     "dev.earshot.verifier.reduction.encoding",
+                    "dev.earshot.verifier.reduction.lemmas",
+                    "dev.earshot.verifier.reduction.normal",
                     "dev.earshot.verifier.reduction",
                     "dev.earshot.verifier.reduction.derivation",
                     "dev.earshot.verifier.kernel",

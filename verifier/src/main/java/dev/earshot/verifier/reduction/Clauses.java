@@ -17,6 +17,8 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.reduction.derivation.Trail;
 import dev.earshot.verifier.reduction.encoding.Encoding;
 import dev.earshot.verifier.reduction.encoding.Feature;
+import dev.earshot.verifier.reduction.lemmas.Progressions;
+import dev.earshot.verifier.reduction.lemmas.Relation;
 import dev.earshot.verifier.reduction.quorums.Focus;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,9 +71,11 @@ public final class Clauses {
         for (Labelled hypothesis : leaf.hypotheses()) {
             result.add(hypothesis.label(), trail.premise(NormalForm.of(hypothesis.formula())));
         }
+
         Labelled goal = leaf.sequent().goal();
         result.isGoal = true;
         result.add("not " + goal.label(), trail.premise(NormalForm.of(Terms.not(goal.formula()))));
+        result.lemmas(leaf);
         List<Clause> all = new ArrayList<>(result.clauses);
         if (encoding.has(Feature.BY_QUORUMS)) {
             all.addAll(result.sets.quorums(leaf.formulas()));
@@ -85,6 +89,30 @@ public final class Clauses {
         all.addAll(Seeds.of(all, encoding));
         all.addAll(RingAxioms.of(all, encoding));
         return all;
+    }
+
+    private void lemmas(Leaf leaf) {
+        if (encoding.has(Feature.PROGRESSIONS)) {
+            Progressions.of(leaf.formulas()).forEach(lemma -> add("number of positions", trail.lemma(lemma)));
+        }
+        if (encoding.has(Feature.DOUBLE_COUNTING)) {
+            for (Relation relation : Relation.in(leaf.formulas())) {
+                add("double counting", trail.derived(relation.lemma(), relation::derive));
+                leaf.hypotheses().forEach(each -> instantiate(each.label(), each.formula(), relation.longest()));
+                Labelled goal = leaf.sequent().goal();
+                instantiate("not " + goal.label(), Terms.not(goal.formula()), relation.longest());
+            }
+        }
+    }
+
+    /** Adds an instance of "for each process there is", whose witness is then a constant with sets of its own. */
+    private void instantiate(String origin, Term premise, Term process) {
+        if (trail.premise(NormalForm.of(premise)) instanceof Bind all
+                && all.is(Binder.FOR_ALL)
+                && all.variables().stream().map(Var::sort).toList().equals(List.of(Sort.PID))
+                && NormalForm.isQuantified(all.body())) {
+            add(origin, trail.instance(all, List.of(process)));
+        }
     }
 
     private void add(String origin, Term formula) {
@@ -220,6 +248,9 @@ public final class Clauses {
                 encoding.has(Feature.BY_QUORUMS) ? focus.patterns(plain, usual) : usual.patterns(sets.makers(plain)));
         if (encoding.has(Feature.FURTHER)) {
             patterns.addAll(Triggers.ofProxy(variables, plain));
+        }
+        if (encoding.has(Feature.TALLIES)) {
+            patterns.addAll(Triggers.ofTallies(variables, plain));
         }
         boolean isPutOff = encoding.has(Feature.LATE_WITNESSES) && Rewriting.contains(plain, Clauses::isWitness);
         Term stated = plain instanceof Apply apply && apply.size() > LARGEST_TREE ? inPieces.apply(plain) : plain;

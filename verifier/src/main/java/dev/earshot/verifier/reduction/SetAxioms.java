@@ -53,16 +53,19 @@ final class SetAxioms {
             all.add(List.of(apply(Triggers.seed(Sort.PID), E), card(S)));
         }
         axioms.add(new Clause("co-elem", List.of(E, S), or(in(E, S), lt(card(S), n())), all));
+
         Term inside = witness("member", S);
         Term outside = witness("outsider", S);
         Clause member = axiom("wit", List.of(S), or(le(card(S), integer(0)), in(inside, S)), card(S));
         Clause outsider = axiom("co-wit", List.of(S), or(ge(card(S), n()), not(in(outside, S))), card(S));
         if (encoding.has(Feature.BY_SENDERS)) {
             // the last one has an instance for each process, and thresholds do without it
-            Stream.concat(
-                            Stream.of(member, outsider),
-                            ofTwoSets().stream().limit(encoding.has(Feature.FEW_INSTANCES) ? 3 : 4))
+            int used = encoding.has(Feature.LARGE_SETS) ? 2 : encoding.has(Feature.FEW_INSTANCES) ? 3 : 4;
+            Stream.concat(Stream.of(member, outsider), ofTwoSets().stream().limit(used))
                     .forEach(axiom -> axioms.add(ofCompared(axiom)));
+            if (encoding.has(Feature.SUBGROUPS)) {
+                axioms.add(ofCompared(within()));
+            }
             return axioms;
         }
         axioms.addAll(List.of(member, outsider));
@@ -169,6 +172,21 @@ final class SetAxioms {
                 "beyond",
                 List.of(S, T, U),
                 or(covered, and(in(w, S), in(w, T), not(in(w, U)))),
+                card(S),
+                card(T),
+                card(U));
+    }
+
+    /** Two sets that are together larger than a third one meet, or have a member outside it. */
+    private static Clause within() {
+        Term w = witness("crowded out", S, T, U);
+        return axiom(
+                "within",
+                List.of(S, T, U),
+                or(
+                        le(add(card(S), card(T)), card(U)),
+                        and(in(w, S), in(w, T)),
+                        and(or(in(w, S), in(w, T)), not(in(w, U)))),
                 card(S),
                 card(T),
                 card(U));

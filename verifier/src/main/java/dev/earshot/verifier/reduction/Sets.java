@@ -233,6 +233,10 @@ final class Sets {
                         rules.add(quorums.forOtherReceivers(part, receiver));
                     }
                     mailbox(heard).ifPresent(whole -> rules.add(quorums.inMailbox(part, whole)));
+                    senders.guarded(skeleton, holes.element)
+                            .filter(whole -> encoding.has(Feature.GUARDS) && !whole.equals(skeleton))
+                            .flatMap(this::mailbox)
+                            .ifPresent(whole -> rules.add(quorums.inMailbox(part, whole)));
                 }));
         List<Clause> all = new ArrayList<>(definitions);
         rules.forEach(rule -> all.add(Clause.of(rule)));
@@ -315,15 +319,21 @@ final class Sets {
     private void bySenders(Term made, List<Var> parameters, Term skeleton) {
         Term before = Rewriting.replace(skeleton, (function, at) -> Terms.apply(Triggers.before(function), at));
         if (encoding.has(Feature.FEW_INSTANCES) && before != skeleton) {
-            bound(made, parameters, new Bound(List.of(before), List.of(skeleton)));
-            bound(made, parameters, new Bound(List.of(skeleton), List.of(before)));
+            Term earlier = encoding.has(Feature.GUARDS) ? senders.known(before) : before;
+            bound(made, parameters, new Bound(List.of(earlier), List.of(skeleton)));
+            if (!encoding.has(Feature.LARGE_SETS)) {
+                bound(made, parameters, new Bound(List.of(skeleton), List.of(earlier)));
+            }
         } else if (Senders.heard(skeleton, holes.element).isEmpty()) {
             fact(made, parameters, SetAxioms.isCompared(made));
             if (derived == 0) {
                 Senders.cases(skeleton).forEach(bound -> bound(made, parameters, bound));
             }
         }
-        senders.bounds(skeleton, holes.element).forEach(bound -> bound(made, parameters, bound));
+        List<Bound> bounds = encoding.has(Feature.GUARDS)
+                ? senders.guardedBounds(skeleton, holes.element)
+                : senders.bounds(skeleton, holes.element);
+        bounds.forEach(bound -> bound(made, parameters, bound));
     }
 
     /** The bound holds, or a process is an exception. A function of its own gives that process for all parameters. */

@@ -96,6 +96,26 @@ final class Triggers {
         return patterns;
     }
 
+    /** More patterns for a clause on all values with a positive tally: that tally. */
+    static List<List<Term>> ofTallies(List<Var> variables, Term matrix) {
+        List<List<Term>> patterns = new ArrayList<>();
+        if (variables.size() > 1 && matrix instanceof Apply any && any.is(Operator.OR)) {
+            for (Term disjunct : any.arguments()) {
+                if (disjunct instanceof Apply none
+                        && none.is(Operator.LE)
+                        && none.argument(1).equals(Terms.integer(0))
+                        && none.argument(0) instanceof Apply size
+                        && size.is(Sets.CARD)
+                        && size.argument(0) instanceof Apply set
+                        && set.arguments().containsAll(variables)
+                        && isPattern(set)) {
+                    patterns.add(List.of(set));
+                }
+            }
+        }
+        return patterns;
+    }
+
     /** Only uninterpreted functions can be matched; a witness that depends on variables would feed itself. */
     static boolean isPattern(Apply apply) {
         boolean[] good = {true};

@@ -16,6 +16,7 @@ import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.Certificate.Step;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.Prover.Patience;
+import dev.earshot.verifier.smt.strategy.Form;
 import dev.earshot.verifier.smt.strategy.Strategy;
 import dev.earshot.verifier.smt.strategy.Strategy.Cases;
 import dev.earshot.verifier.smt.strategy.Strategy.Stage;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -43,8 +45,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class ProofSearch {
     /**
-     * A short attempt gets this fraction of the budget for a check. So does each witness at first: a wrong one often
-     * takes all of the budget, the right one little.
+     * Each witness first gets this fraction of the budget: a wrong one often takes all, the right one little.
      */
     private static final int SHORT = 10;
 
@@ -66,6 +67,7 @@ public final class ProofSearch {
     private final LongConsumer spent;
 
     private final Map<Sequent, Sequent> plain = new HashMap<>();
+    private final Map<Map.Entry<Sequent, Form>, Sequent> forms = new HashMap<>();
     private final Map<Split, List<Task>> tasks = new HashMap<>();
     private final Map<Choice.Alternative, List<Task>> opened = new HashMap<>();
     private final Map<Sequent, Step> proved = new HashMap<>();
@@ -102,12 +104,15 @@ public final class ProofSearch {
 
     /** Whether the strategy proves the sequent, with one of the attempts that the settings have for its tier. */
     boolean proves(Sequent sequent, Strategy strategy) {
+        if (strategy.premises() == Strategy.Premises.ALL_IF_STUCK && isExhausted()) {
+            return false;
+        }
         for (Settings.Attempt attempt : settings.attempts()) {
             if (attempt.tier() == strategy.tier()) {
                 Run run = new Run(attempt, strategy);
                 Sequent flat = plain.computeIfAbsent(sequent, it -> new Flattening(it).plain());
 
-                if (run.proves(Splitting.prepared(strategy.form().of(flat), strategy.encoding()))) {
+                if (run.proves(flat)) {
                     steps = run.steps;
                     return true;
                 }
@@ -217,6 +222,11 @@ public final class ProofSearch {
 
         /** As {@link Prover#prove(SmallGroups, Patience)}, given the small groups of this sequent. */
         public Outcome prove(SmallGroups small, Patience patience) {
+            return prove(small, patience, () -> true);
+        }
+
+        /** The same, with long attempts only if they are allowed once the short ones have failed. */
+        public Outcome prove(SmallGroups small, Patience patience, BooleanSupplier mayGoOn) {
             if (small.refuted().isPresent()) {
                 return small.refuted().get();
             }
@@ -225,7 +235,7 @@ public final class ProofSearch {
             spent = small::spend;
             return first.isPresent()
                     ? new Outcome.Proved(small.effort(), first.get().certificate())
-                    : prover.afterGlance(table, small, patience, Objects.requireNonNull(failed));
+                    : prover.afterGlance(table, small, patience, mayGoOn, Objects.requireNonNull(failed));
         }
     }
 
@@ -262,18 +272,22 @@ public final class ProofSearch {
             this.budget = attempt.effort();
             this.guidance = new Guidance(strategy.encoding(), attempt.seed(), isShort);
             this.limit = budget.perCheck();
-            this.cap = isShort ? Math.max(1, limit / SHORT) : limit;
+            this.cap = Math.max(1, limit * strategy.tenths() / 10);
         }
 
-        boolean proves(Sequent sequent) {
+        boolean proves(Sequent flat) {
             try {
+                Sequent sequent = Splitting.prepared(
+                        forms.computeIfAbsent(
+                                Map.entry(flat, strategy.form()),
+                                it -> it.getValue().of(flat)),
+                        strategy.encoding());
                 return all(tasks.computeIfAbsent(
                         new Split(sequent, strategy.cases() != Cases.BY_SOLVER),
                         it -> Splitting.tasks(sequent, it.hasCases())));
             } catch (ArithmeticException e) {
                 // as where a sentinel, the largest long, takes the place of a field to which 1 is added
-                failure =
-                        new Failure(new Leaf(List.of(), sequent), "it leads to an integer beyond those of long", false);
+                failure = new Failure(new Leaf(List.of(), flat), "it leads to an integer beyond those of long", false);
                 return false;
             }
         }

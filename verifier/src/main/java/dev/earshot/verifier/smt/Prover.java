@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
@@ -170,17 +171,23 @@ public final class Prover {
     }
 
     /** Goes on with a search whose first strategies have failed. */
-    Outcome afterGlance(List<Strategy> table, SmallGroups small, Patience patience, ProofSearch search) {
+    Outcome afterGlance(
+            List<Strategy> table, SmallGroups small, Patience patience, BooleanSupplier mayGoOn, ProofSearch search) {
         Sequent whole = small.sequent();
         Relevance relevance = new Relevance(finite, settings.finite().perCheck() / BRIEF, whole, small.least());
         Sequent premised = whole;
         Stage stage = Stage.FIRST;
+        String cut = patience == Patience.GLANCE ? "an earlier part of this claim is open" : "";
         for (Strategy strategy : strategies(table, whole, patience.last)) {
             if (strategy.stage() == Stage.FIRST) {
                 continue;
             }
             boolean isHarder = strategy.stage() != stage && !strategy.stage().isShort();
             stage = strategy.stage();
+            if (isHarder && !mayGoOn.getAsBoolean()) {
+                cut = "other open claims have used up the budget";
+                break;
+            }
             if (isHarder) {
                 beforeLong.run();
             }
@@ -205,9 +212,7 @@ public final class Prover {
         if (patience.searchesFurther && isRefutedFurther(small, LOOK)) {
             return small.refuted().get();
         }
-        String reason = patience == Patience.GLANCE
-                ? "it got only a short attempt, since an earlier part of this claim is open"
-                : search.reason();
+        String reason = cut.isEmpty() ? search.reason() : "it got only a short attempt, since " + cut;
         return new Outcome.Unknown(search.failure(), reason, small.held(), labels(premised), small.effort());
     }
 

@@ -43,6 +43,7 @@ import dev.earshot.verifier.reduction.Task;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.derivation.Trail;
 import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import dev.earshot.verifier.smt.GuidedSolver.Guidance;
 import dev.earshot.verifier.smt.script.Derivation;
 import dev.earshot.verifier.smt.script.Script;
@@ -318,6 +319,13 @@ class PlantedAxiomsTest {
                         "sum of counts",
                         "more than 2 in set1");
         assertThat(planted).hasSizeGreaterThan(300);
+        // the interval of set5 is guessed right, so its size stays true whatever its exception is
+        String size = Clauses.of(VARIED, Encoding.NARROW.with(Feature.PROGRESSIONS)).stream()
+                .filter(it -> it.origin().equals("number of positions"))
+                .map(it -> ((Apply) it.matrix()).argument(1).toString())
+                .findFirst()
+                .orElseThrow();
+        survivors.removeIf(it -> it.startsWith("number of positions") && it.endsWith(size));
         // set2 is the intersection of the other two, so this clause stays true whatever its exception is
         assertThat(survivors).allMatch(it -> it.contains(": card(set1) + card(set3(p)) <= card(set2(p)) + n"));
     }

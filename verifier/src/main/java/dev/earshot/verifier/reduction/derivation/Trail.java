@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** Notes on how the clauses of one leaf were made. A wrong note can lose a derivation, and cannot make one. */
 public final class Trail {
     /** An application of one of the kernel's rules. */
-    interface Step {
+    public interface Step {
+        /** What it derives. */
         Fact by(Kernel kernel);
     }
 
@@ -54,6 +55,13 @@ public final class Trail {
         return lemma.formula();
     }
 
+    /** Returns a formula that the rules yield, from which the next clauses come. They may introduce symbols. */
+    public Term derived(Term formula, Step rules) {
+        path = null;
+        introduce(rules);
+        return formula;
+    }
+
     /** Makes the clauses of a subformula, whose steps later clauses do not need. */
     public void within(Runnable subformula) {
         Path outer = path;
@@ -61,10 +69,10 @@ public final class Trail {
         path = outer;
     }
 
-    /** Returns the body of a universal formula at these variables. */
-    public Term instance(Bind universal, List<Var> variables) {
-        path = new Path(kernel -> kernel.instance(universal, variables), path);
-        return Rewriting.instantiate(universal, variables);
+    /** Returns the body of a universal formula at these values. */
+    public Term instance(Bind universal, List<? extends Term> values) {
+        path = new Path(kernel -> kernel.instance(universal, values), path);
+        return Rewriting.instantiate(universal, values);
     }
 
     /** Returns the body of an existential formula at these new witnesses. */

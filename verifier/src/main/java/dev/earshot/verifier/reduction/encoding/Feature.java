@@ -26,6 +26,19 @@ public enum Feature {
     THREE_SETS,
     /** Every value that comes up is tried, not only those at hand. */
     ALL_VALUES,
+    /** A part of a mailbox is also compared with the counted parts that contain it, as where a send has a guard. */
+    GUARDS,
+    /** A clause on all values is also used for those whose tally comes up. */
+    TALLIES,
+
+    /** Sets that are given by intervals and remainders of positions have their exact sizes. */
+    PROGRESSIONS,
+    /** With {@link #BY_SENDERS}: two sets meet if together they outnumber a third that contains them. */
+    SUBGROUPS,
+    /** The pairs of a relation are counted by rows and by columns. */
+    DOUBLE_COUNTING,
+    /** With {@link #FEW_INSTANCES}: omits that a set may shrink in a round, and that two small ones leave somebody out. */
+    LARGE_SETS,
     /** Patterns of several terms match at once. Z3 puts them off otherwise, and misses long chains. */
     MULTI_PATTERNS
 }

@@ -16,6 +16,7 @@ import dev.earshot.verifier.formula.Var;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,9 @@ public final class Senders {
     /** Those of them that may also say that all hear the process. */
     private final Set<Term> kernels = new LinkedHashSet<>();
 
+    private final Guards guards;
+    private final Set<Function> mentioned = new HashSet<>();
+
     private record Sent(List<Var> arguments, Term value) {
         Term at(List<Term> others) {
             Map<Var, Term> values = new HashMap<>();
@@ -66,6 +70,8 @@ public final class Senders {
      */
     public Senders(List<Term> hypotheses, UnaryOperator<Term> named) {
         hypotheses.forEach(hypothesis -> Rewriting.visit(hypothesis, this::equation));
+        this.guards = new Guards(hypotheses);
+        hypotheses.forEach(hypothesis -> mentioned.addAll(Rewriting.functions(hypothesis)));
         for (Term hypothesis : sent.isEmpty() ? List.<Term>of() : hypotheses) {
             // a set of faults has the liars if it is small, and the honest if it is large
             if (hypothesis instanceof Apply comparison && (comparison.is(Operator.LE) || comparison.is(Operator.LT))) {
@@ -160,13 +166,42 @@ public final class Senders {
 
     /** Bounds on the set of the senders that satisfy the condition; none unless it is a part of a mailbox. */
     public List<Bound> bounds(Term condition, Var sender) {
-        Optional<Term> hearing = heard(condition, sender);
-        if (hearing.isEmpty()) {
-            return List.of();
+        return heard(condition, sender)
+                .map(heard -> bounds(condition, sender, heard))
+                .orElse(List.of());
+    }
+
+    /** The conjuncts by which the condition says that a message was sent and heard, if the send has a guard. */
+    public Optional<Term> guarded(Term condition, Var sender) {
+        return guards.mailbox(condition, sender);
+    }
+
+    /** The condition without conjuncts on fields of which no hypothesis speaks, such as a flag that is known to be set. */
+    public Term known(Term condition) {
+        return Rewriting.rewrite(
+                condition,
+                part -> part instanceof Apply all && all.is(Operator.AND)
+                        ? Terms.and(all.arguments().stream()
+                                .filter(it -> mentioned.containsAll(Rewriting.functions(it)))
+                                .toList())
+                        : part);
+    }
+
+    /** As {@link #bounds}, where a message that was not sent is like one that was lost. */
+    public List<Bound> guardedBounds(Term condition, Var sender) {
+        Optional<Term> mailbox = guarded(condition, sender);
+        List<Bound> bounds = new ArrayList<>();
+        mailbox.ifPresent(whole -> bounds.addAll(bounds(condition, sender, whole)));
+        if (mailbox.isEmpty() || guards.isClaimed(mailbox.get(), sender)) {
+            bounds.addAll(bounds(condition, sender));
         }
-        Term heard = hearing.get();
+        return bounds;
+    }
+
+    /** The bounds where these conjuncts of the condition say that the sender's message is in the mailbox. */
+    private List<Bound> bounds(Term condition, Var sender, Term heard) {
         Term kind = Terms.and(conjuncts(condition).stream()
-                .filter(part -> !part.equals(heard))
+                .filter(part -> !conjuncts(heard).contains(part))
                 .toList());
         Term sending = Rewriting.replace(
                 kind,
@@ -251,7 +286,7 @@ public final class Senders {
                 new Bound(both, all));
     }
 
-    private static List<Term> conjuncts(Term formula) {
+    static List<Term> conjuncts(Term formula) {
         return formula instanceof Apply all && all.is(Operator.AND) ? all.arguments() : List.of(formula);
     }
 }

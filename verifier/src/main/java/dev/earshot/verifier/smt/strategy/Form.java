@@ -2,11 +2,14 @@ package dev.earshot.verifier.smt.strategy;
 
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.reduction.Splitting;
+import dev.earshot.verifier.reduction.normal.Normaliser;
 
 /** How a strategy rewrites a sequent before it is split. */
 public enum Form {
     /** Not at all. */
     PLAIN,
+    /** To its normal form. */
+    NORMAL,
     /** The first process and neighbours are known by their positions only. */
     BY_POSITIONS;
 
@@ -14,6 +17,7 @@ public enum Form {
     public Sequent of(Sequent plain) {
         return switch (this) {
             case PLAIN -> plain;
+            case NORMAL -> Normaliser.of(plain);
             case BY_POSITIONS -> Splitting.byPositions(plain);
         };
     }

@@ -8,8 +8,10 @@ import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.reduction.Splitting;
+import dev.earshot.verifier.reduction.lemmas.Relation;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -21,6 +23,10 @@ public enum Scope {
     COUNTS,
     /** Those with a count whose condition counts again, or orders by a rank. */
     NESTED_COUNTS,
+    /** Those that count by positions. */
+    POSITIONS,
+    /** Those that count the rows of a relation between processes. */
+    RELATIONS,
     /** Those that speak of the first process or of neighbours. */
     NEIGHBOURS;
 
@@ -29,14 +35,21 @@ public enum Scope {
             case ANY -> true;
             case COUNTS -> hasCount(sequent, any -> true);
             case NESTED_COUNTS -> hasCount(sequent, Scope::isOfCountsOrRanks);
+            case POSITIONS -> hasCount(sequent, it -> Rewriting.functions(it).contains(Function.POSITION));
+            case RELATIONS -> !Relation.in(formulas(sequent).toList()).isEmpty();
             case NEIGHBOURS -> !Splitting.byPositions(sequent).equals(sequent);
         };
     }
 
     private static boolean hasCount(Sequent sequent, Predicate<Term> withCondition) {
+        return formulas(sequent)
+                .anyMatch(it ->
+                        Rewriting.contains(it, part -> isCount(part) && withCondition.test(((Bind) part).body())));
+    }
+
+    private static Stream<Term> formulas(Sequent sequent) {
         return Stream.concat(sequent.hypotheses().stream(), Stream.of(sequent.goal()))
-                .anyMatch(it -> Rewriting.contains(
-                        it.formula(), part -> isCount(part) && withCondition.test(((Bind) part).body())));
+                .map(Labelled::formula);
     }
 
     private static boolean isCount(Term term) {

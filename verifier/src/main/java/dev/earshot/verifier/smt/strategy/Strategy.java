@@ -16,6 +16,7 @@ import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.reduction.encoding.Encoding;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,18 +26,34 @@ import java.util.stream.Stream;
  * soon.
  *
  * @param tier whose budget and seed it takes from the settings
+ * @param tenths how much of that budget one check may use
  * @hidden
  */
 @Internal
 public record Strategy(
-        Stage stage, Tier tier, Encoding encoding, Premises premises, Cases cases, Form form, Scope scope) {
+        Stage stage, Tier tier, Encoding encoding, Premises premises, Cases cases, Form form, Scope scope, int tenths) {
     /** The right strategy is usually quick and a wrong one takes all its budget, so all are first tried briefly. */
     public static final List<Strategy> TABLE = List.of(
-            new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.BY_SOLVER),
-            new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.SPLIT),
-            new Strategy(Stage.SHORT, QUORUMS, Premises.ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
+            new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.BY_SOLVER)
+                    .normalised()
+                    .with(Feature.LARGE_SETS),
+            new Strategy(Stage.FIRST, NARROW, Premises.ALL, Cases.SPLIT)
+                    .normalised()
+                    .with(Feature.LARGE_SETS),
+            new Strategy(Stage.FIRST, NARROW, Premises.ALL_IF_STUCK, Cases.SPLIT),
+            new Strategy(Stage.SHORT, QUORUMS, Premises.ALL, Cases.SPLIT)
+                    .normalised()
+                    .onlyFor(Scope.COUNTS),
+            new Strategy(Stage.SHORT, NARROW, Premises.ALL, Cases.SPLIT)
+                    .normalised()
+                    .with(Feature.PROGRESSIONS)
+                    .taking(4)
+                    .onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, SPARSE, Premises.ALL, Cases.UNGUESSED).onlyFor(Scope.NESTED_COUNTS),
             new Strategy(Stage.SHORT, LEAN, Premises.ALL, Cases.SPLIT),
+            new Strategy(Stage.SHORT, QUORUMS, Premises.ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
+            new Strategy(Stage.SHORT, NARROW, Premises.ALL, Cases.BY_SOLVER),
+            new Strategy(Stage.SHORT, NARROW, Premises.ALL, Cases.SPLIT),
             new Strategy(Stage.SHORT, NARROW, Premises.NEEDED, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, SENDERS, Premises.NEEDED, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, WHOLE, Premises.NEEDED, Cases.SPLIT),
@@ -45,6 +62,14 @@ public record Strategy(
             new Strategy(Stage.SHORT, EAGER, Premises.NEEDED, Cases.SPLIT),
             new Strategy(Stage.SHORT, SENDERS, Premises.ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, SIDES, Premises.ALL, Cases.SPLIT),
+            new Strategy(Stage.SHORT, SENDERS, Premises.ALL, Cases.SPLIT)
+                    .normalised()
+                    .with(Feature.PROGRESSIONS, Feature.SUBGROUPS)
+                    .onlyFor(Scope.POSITIONS),
+            new Strategy(Stage.SHORT, QUORUMS, Premises.ALL, Cases.SPLIT)
+                    .normalised()
+                    .with(Feature.DOUBLE_COUNTING)
+                    .onlyFor(Scope.RELATIONS),
             new Strategy(Stage.LONG, SHALLOW, Premises.ALL, Cases.SPLIT)
                     .in(Form.BY_POSITIONS)
                     .onlyFor(Scope.NEIGHBOURS),
@@ -63,7 +88,7 @@ public record Strategy(
 
     /** One with the tier's preset, for any sequent as it is. */
     public Strategy(Stage stage, Tier tier, Premises premises, Cases cases) {
-        this(stage, tier, preset(tier), premises, cases, Form.PLAIN, Scope.ANY);
+        this(stage, tier, preset(tier), premises, cases, Form.PLAIN, Scope.ANY, stage.isShort() ? 1 : 10);
     }
 
     /** The encoding that the tier names. */
@@ -83,12 +108,24 @@ public record Strategy(
         };
     }
 
+    private Strategy normalised() {
+        return in(Form.NORMAL).with(Feature.GUARDS, Feature.TALLIES);
+    }
+
+    private Strategy with(Feature... more) {
+        return new Strategy(stage, tier, encoding.with(more), premises, cases, form, scope, tenths);
+    }
+
     private Strategy in(Form other) {
-        return new Strategy(stage, tier, encoding, premises, cases, other, scope);
+        return new Strategy(stage, tier, encoding, premises, cases, other, scope, tenths);
+    }
+
+    private Strategy taking(int other) {
+        return new Strategy(stage, tier, encoding, premises, cases, form, scope, other);
     }
 
     private Strategy onlyFor(Scope other) {
-        return new Strategy(stage, tier, encoding, premises, cases, form, other);
+        return new Strategy(stage, tier, encoding, premises, cases, form, other, tenths);
     }
 
     /** Whether it adds anything to the others for this sequent. */
@@ -98,7 +135,9 @@ public record Strategy(
 
     @Override
     public String toString() {
-        return Stream.of(stage, tier, premises, cases, form, scope)
+        Stream<Feature> added =
+                encoding.features().stream().filter(it -> !preset(tier).has(it)).sorted();
+        return Stream.concat(Stream.of(stage, tier, premises, cases, form), added)
                 .map(Object::toString)
                 .collect(Collectors.joining(" "));
     }
@@ -132,6 +171,8 @@ public record Strategy(
     public enum Premises {
         /** All of them. */
         ALL,
+        /** All, but only if the strategy before ran out of instances: its normal form may have dropped too much. */
+        ALL_IF_STUCK,
         /** Those without which a small group has a counterexample. */
         NEEDED,
         /** Those, and then all if the solver runs out of instances: only larger groups may need the others. */
