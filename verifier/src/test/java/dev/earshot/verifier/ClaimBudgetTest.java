@@ -13,6 +13,7 @@ import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
@@ -62,6 +63,27 @@ class ClaimBudgetTest {
                     .extracting(it -> ((Verdict.Unknown) it.verdict()).why().contains("only a short attempt"))
                     .containsExactly(false, true);
         }
+    }
+
+    private static List<Boolean> areCut(Report report) {
+        return report.claims().stream()
+                .flatMap(it -> it.obligations().stream())
+                .map(Report.ObligationReport::verdict)
+                .filter(Verdict.Unknown.class::isInstance)
+                .map(it -> ((Verdict.Unknown) it).why().endsWith("other open claims have used up the budget"))
+                .toList();
+    }
+
+    @Test
+    void an_open_invariant_uses_up_the_budget_of_all_claims_whatever_the_cache_holds() {
+        Verifier verifier = new Verifier(SMALL, (done, total, task) -> {}, Reader.create(), ProofStore.inMemory());
+        Protocol<Counting> protocol = Protocol.of(Counting::new, spec -> {
+            spec.invariant("few count", g -> g.count(p -> p.counted > 0) < 19);
+            spec.invariant("few count many", g -> g.count(p -> p.counted > 1) < 18);
+        });
+
+        assertThat(areCut(verifier.verify(protocol))).containsExactly(false, true);
+        assertThat(areCut(verifier.verify(protocol))).containsExactly(false, true);
     }
 
     @Test

@@ -84,8 +84,9 @@ final class Proofs {
      * That all attempts at a proof failed.
      *
      * @param text a hash of the sequent as printed: the outcome quotes its names, which no key has
+     * @param wasGranted whether the budget allowed long attempts
      */
-    private record Unproved(Outcome.Unknown outcome, String text) {}
+    private record Unproved(Outcome.Unknown outcome, String text, boolean wasGranted) {}
 
     /**
      * @param prover that of the session
@@ -155,7 +156,7 @@ final class Proofs {
                             .report()
                             .time()
                             .toNanos();
-            decided.put(obligation, prove(obligation, patience, true, start));
+            decided.put(obligation, prove(obligation, patience, new Budget(List.of()), true, start));
         });
         return Optional.of(decided);
     }
@@ -191,8 +192,11 @@ final class Proofs {
                 .stream()
                 // the claims with most obligations begin, so that no thread is left with a long one at the end
                 .sorted(Comparator.comparingInt(sharing -> -sharing.size()))
-                .forEach(sharing -> tasks.add(
-                        scheduler.first(budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, needless))));
+                .forEach(sharing -> {
+                    Budget budget = new Budget(tasks);
+                    tasks.add(scheduler.first(
+                            budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, budget, needless)));
+                });
         whenQueued.run();
         Map<Obligation, Decision> decided = new LinkedHashMap<>();
         obligations.forEach(each -> decided.put(each, null));
@@ -207,11 +211,14 @@ final class Proofs {
 
     /** Decides obligations that share a budget. One that stays open has used it up: the claim cannot be proved. */
     private Map<Obligation, Decision> inTurn(
-            List<Obligation> sharing, Patience patience, Function<Obligation, Optional<String>> needless) {
+            List<Obligation> sharing,
+            Patience patience,
+            Budget budget,
+            Function<Obligation, Optional<String>> needless) {
         Map<Obligation, Decision> decided = new HashMap<>();
         Patience left = patience;
         for (Obligation obligation : sharing) {
-            Decision decision = decide(obligation, left, needless.apply(obligation));
+            Decision decision = decide(obligation, left, budget, needless.apply(obligation));
             if (decision.report().verdict() instanceof Verdict.Unknown unknown
                     && !unknown.leaf().isEmpty()) {
                 left = Patience.GLANCE;
@@ -224,7 +231,7 @@ final class Proofs {
         return decided;
     }
 
-    private Decision decide(Obligation obligation, Patience patience, Optional<String> needless) {
+    private Decision decide(Obligation obligation, Patience patience, Budget budget, Optional<String> needless) {
         long start = System.nanoTime() - screening.nanos(obligation);
         if (obligation.alternatives().isEmpty()) {
             ObligationReport report = report(obligation, unknown(unread(obligation)), 0, start, false);
@@ -237,7 +244,7 @@ final class Proofs {
         boolean isPure = !remainder.hasProved(obligation.alternatives().get(0));
         Optional<Results.Proof> proof =
                 isPure ? stored(obligation, options.quick() ? Patience.WHOLE : patience) : Optional.empty();
-        if (proof.isPresent()) {
+        if (proof.isPresent() && (!proof.get().isLong() || budget.grants(obligation))) {
             return new Decision(
                     report(obligation, proved, proof.get().effort(), start, true),
                     Optional.of(obligation.alternatives().get(proof.get().alternative())),
@@ -256,7 +263,7 @@ final class Proofs {
         }
         return options.quick()
                 ? passOver(obligation, "a quick check only searches for counterexamples", false, start)
-                : prove(obligation, patience, isPure, start);
+                : prove(obligation, patience, budget, isPure, start);
     }
 
     private Optional<Results.Proof> stored(Obligation obligation, Patience patience) {
@@ -294,7 +301,7 @@ final class Proofs {
                 isNeedless && refuted.isEmpty());
     }
 
-    private Decision prove(Obligation obligation, Patience patience, boolean isPure, long start) {
+    private Decision prove(Obligation obligation, Patience patience, Budget budget, boolean isPure, long start) {
         Optional<SmallGroups> small = screening.small(obligation);
         Optional<Results.Entry<Unproved>> attempts = small.filter(
                         it -> isPure && it.refuted().isEmpty())
@@ -305,8 +312,9 @@ final class Proofs {
                                 screening.searchedWith(obligation),
                                 options.proving(),
                                 patience)));
-        Optional<Unproved> before =
-                attempts.flatMap(Results.Entry::find).filter(it -> it.text().equals(text(obligation)));
+        Optional<Unproved> before = attempts.flatMap(Results.Entry::find)
+                .filter(it -> it.text().equals(text(obligation)) && it.wasGranted() == budget.grants(obligation));
+        int requests = budget.requests();
         Outcome outcome = null;
         Sequent shown = null;
         long effort = 0;
@@ -316,7 +324,9 @@ final class Proofs {
             } else if (small.isEmpty()) {
                 outcome = session.prove(sequent);
             } else {
-                outcome = isPure ? screening.prove(obligation, patience) : session.prove(small.get(), patience);
+                outcome = isPure
+                        ? screening.prove(obligation, patience, () -> budget.grants(obligation))
+                        : session.prove(small.get(), patience);
             }
             effort += outcome.effort();
             if (outcome instanceof Outcome.Proved && isOfNoGroup(obligation, sequent)) {
@@ -333,9 +343,11 @@ final class Proofs {
                     : verdict;
         } else if (verdict.isGood() && isPure) {
             entries.of(Map.entry(obligation, patience))
-                    .keep(new Results.Proof(effort, obligation.alternatives().indexOf(shown)));
+                    .keep(new Results.Proof(
+                            effort, obligation.alternatives().indexOf(shown), budget.requests() > requests));
         } else if (outcome instanceof Outcome.Unknown open && before.isEmpty()) {
-            attempts.filter(Results.Entry::isStored).ifPresent(it -> it.keep(new Unproved(open, text(obligation))));
+            attempts.filter(Results.Entry::isStored)
+                    .ifPresent(it -> it.keep(new Unproved(open, text(obligation), budget.grants(obligation))));
         }
         return new Decision(
                 report(obligation, verdict, effort, start, before.isPresent()),

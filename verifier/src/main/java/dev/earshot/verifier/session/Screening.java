@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
@@ -151,10 +152,15 @@ public final class Screening {
         return glance == null ? 0 : glance.nanos();
     }
 
-    /** Searches the small groups of an obligation with one alternative, and then its proof. */
-    public Outcome prove(Obligation obligation, Patience patience) {
+    /**
+     * Searches the small groups of an obligation with one alternative, and then its proof.
+     *
+     * @param mayGoOn is asked before the long attempts
+     */
+    public Outcome prove(Obligation obligation, Patience patience, BooleanSupplier mayGoOn) {
         SmallGroups small = small(obligation).orElseThrow();
         Glance glance = glances.get(obligation);
-        return glance == null ? prover.prove(small, patience) : glance.goal().prove(small, patience);
+        ProofSearch.Goal goal = glance == null ? new ProofSearch.Goal(prover, small.sequent()) : glance.goal();
+        return goal.prove(small, patience, mayGoOn);
     }
 }

@@ -33,8 +33,14 @@ public final class Results {
      * That an obligation was proved, after small groups showed no counterexample and its premises possible.
      *
      * @param alternative the index of the sequent that was proved
+     * @param isLong whether it took a long attempt, so that it counts only while the budget allows one
      */
-    public record Proof(long effort, int alternative) {}
+    public record Proof(long effort, int alternative, boolean isLong) {
+        /** One that a short attempt found. */
+        public Proof(long effort, int alternative) {
+            this(effort, alternative, false);
+        }
+    }
 
     /**
      * A view of the store.
