@@ -1,0 +1,95 @@
+package dev.earshot.protocols.metamorphic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.verifier.smt.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A harmless edit keeps the safety proof, within three times the effort. No invariant is inferred. */
+class HarmlessEditsTest {
+    private static final int VARIANTS_OF_EACH = 32;
+
+    @TempDir
+    Path folder;
+
+    /** The variants that lose their proof or take too much effort, each with the reason. */
+    private List<String> missed(List<Variant> variants) throws IOException {
+        List<Variant> originals = variants.stream()
+                .map(it -> Variant.of(it.algorithm()))
+                .distinct()
+                .toList();
+        Map<String, Long> efforts = new HashMap<>();
+        List<String> missed = new ArrayList<>();
+        try (Compiled compiled = new Compiled(
+                Stream.concat(originals.stream(), variants.stream()).toList(), folder)) {
+            for (Variant original : originals) {
+                List<Proof> proofs = Proof.of(compiled.protocol(original));
+                assertThat(Proof.areProved(proofs)).as(original.name()).isTrue();
+                efforts.put(original.algorithm(), Proof.effort(proofs));
+            }
+            for (Variant variant : variants) {
+                List<Proof> proofs = Proof.of(compiled.protocol(variant));
+                long before = efforts.get(variant.algorithm());
+                if (!Proof.areProved(proofs)) {
+                    missed.add(variant.name() + " leaves open "
+                            + proofs.get(proofs.size() - 1).sequent().name());
+                } else if (Proof.effort(proofs) > 3 * before) {
+                    missed.add(variant.name() + " takes " + Proof.effort(proofs) + " units for " + before);
+                }
+            }
+        }
+        return missed;
+    }
+
+    @Tag("medium")
+    @Test
+    void guards_tallies_and_records_keep_the_proof() throws IOException {
+        assertThat(missed(List.of(
+                        Variant.of("OneThird", Edit.GUARD, Edit.INTEGER),
+                        Variant.of("OneThird", Edit.RECORD, Edit.REORDER, Edit.DIVIDE),
+                        Variant.of("OneThird", Edit.LOOP, Edit.UNUSED),
+                        Variant.of("WriteOnce", Edit.LOOP, Edit.OPTIONAL),
+                        Variant.of("LastVoting", Edit.RECORD, Edit.SPLIT),
+                        Variant.of("FastByzantine", Edit.GUARD))))
+                .isEmpty();
+    }
+
+    @Tag("heavy")
+    @Test
+    void so_do_98_of_100_variants() throws IOException {
+        List<Variant> variants = Variant.ALGORITHMS.stream()
+                .flatMap(it -> Variant.sample(it, VARIANTS_OF_EACH, Long.getLong("seeds.first", 1)).stream())
+                .toList();
+
+        List<String> missed = missed(variants);
+
+        System.out.println(missed.size() + " of " + variants.size() + " variants missed: " + missed);
+        assertThat(variants).hasSizeGreaterThanOrEqualTo(300);
+        assertThat(missed).hasSizeLessThanOrEqualTo(variants.size() / 50);
+    }
+
+    @Tag("heavy")
+    @Test
+    void no_edit_hides_a_bug() throws IOException {
+        List<Variant> broken = Variant.ALGORITHMS.stream()
+                .flatMap(it -> Stream.of(Variant.of(it, Edit.BUG), Variant.of(it, Edit.values())))
+                .toList();
+        try (Compiled compiled = new Compiled(broken, folder)) {
+            for (Variant variant : broken) {
+                List<Proof> proofs = Proof.of(compiled.protocol(variant));
+                Proof last = proofs.get(proofs.size() - 1);
+
+                assertThat(last.outcome()).as(variant.name()).isInstanceOf(Outcome.Refuted.class);
+            }
+        }
+    }
+}

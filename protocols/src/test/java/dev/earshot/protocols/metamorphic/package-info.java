@@ -1,0 +1,2 @@
+/** Tests that proofs survive harmless edits, and records which strategies find them. */
+package dev.earshot.protocols.metamorphic;
