@@ -44,6 +44,7 @@ public final class GoodPhases<P> {
     private final List<Assumption<P>> pending = new ArrayList<>();
     private final Consumer<String> reserve;
     private Claim.OfState<P> start;
+    private boolean hasGoal;
 
     /** @param reserve refuses a name that the specification has already */
     GoodPhases(String name, StackTraceElement where, Consumer<String> reserve) {
@@ -85,7 +86,18 @@ public final class GoodPhases<P> {
                 pending, isKnown ? name + " (round " + (links.size() + 1) + ")" : name, claim, Spec.caller());
         reserve.accept(nameOf(link));
         links.add(link);
+        hasGoal = true;
         pending.clear();
+        return this;
+    }
+
+    /**
+     * Ends a good round without a claim; the verifier infers what holds after it. As in {@code
+     * when(first).then().when(second).then("all have decided", goal)}.
+     */
+    public GoodPhases<P> then() {
+        then("round " + (links.size() + 1) + " is over", g -> true);
+        hasGoal = false;
         return this;
     }
 
@@ -114,6 +126,10 @@ public final class GoodPhases<P> {
         if (links.isEmpty() || !pending.isEmpty()) {
             throw new ProtocolException("termination \"" + name + "\" at " + ProtocolException.place(where)
                     + " does not end in a goal: each when(…) is followed by then(…)");
+        }
+        if (!hasGoal) {
+            throw new ProtocolException("termination \"" + name + "\" at " + ProtocolException.place(where)
+                    + " does not end in a goal: give the last then() a name and a claim");
         }
         return List.copyOf(links);
     }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -78,6 +79,7 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
     private Protocol<P> watched;
     private List<Exercise<P>> exercises = List.of();
     private Consumer<Lockstep<P>> observer = run -> {};
+    private LongUnaryOperator reshaped = LongUnaryOperator.identity();
     private long effort;
     private int longest;
 
@@ -119,9 +121,14 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
                 new Point(root, null, root.coordinators(), root.start().orElseThrow()));
     }
 
-    /** Shows each run to the observer at the start of each round; it must not change the run. */
-    public void observe(Consumer<Lockstep<P>> newObserver) {
+    /**
+     * Shows each run to the observer at the start of each round; it must not change the run.
+     *
+     * @param shape replaces the hash by which the state that was observed last is judged rare or common
+     */
+    public void observe(Consumer<Lockstep<P>> newObserver, LongUnaryOperator shape) {
         observer = newObserver;
+        reshaped = shape;
     }
 
     /** The work so far; a unit is roughly one message, or one pair of processes in a claim. */
@@ -275,7 +282,7 @@ public final class GuidedRuns<P extends RoundProcess<?, ?>> {
             }
             int round =
                     faultsLast ? run.round() : run.round() % protocol.rounds().size();
-            return archive.visit(Shape.of(round, shown), run.round(), () -> {
+            return archive.visit(reshaped.applyAsLong(Shape.of(round, shown)), run.round(), () -> {
                 Moment moment = new Moment(run.round(), alive, initial, rows(values));
                 return new Point(root, last, List.copyOf(coordinators), moment);
             });

@@ -75,6 +75,8 @@ public final class Inference {
     private final Reader reader;
     private final Prover prover;
     private final Verifier verifier;
+    /** For what is printed as a comment, since it has to be written into one of the author's statements. */
+    private final Verifier inferring;
 
     /** An inference that ends in a verification with these options. */
     public Inference(Options options, Progress progress, Reader reader) {
@@ -83,6 +85,7 @@ public final class Inference {
         this.reader = reader;
         this.prover = new Prover(options.proving());
         this.verifier = new Verifier(options, progress, reader);
+        this.inferring = verifier.inferring(true);
     }
 
     /**
@@ -102,6 +105,7 @@ public final class Inference {
     public void cancel() {
         prover.cancel();
         verifier.cancel();
+        inferring.cancel();
     }
 
     private <P extends RoundProcess<?, ?>> Result infer(Protocol<P> whole, Set<String> ignored) {
@@ -130,7 +134,8 @@ public final class Inference {
             return verifier.verify(protocol);
         }
         try (Pasted pasted = new Pasted(protocol.type())) {
-            return verifier.verify(pasted.protocol(protocol.parameters(), kept, statements));
+            boolean isWhole = statements.stream().noneMatch(it -> it.startsWith("//"));
+            return (isWhole ? verifier : inferring).verify(pasted.protocol(protocol.parameters(), kept, statements));
         } catch (IOException e) {
             throw new UncheckedIOException("what is inferred cannot be compiled in a temporary folder", e);
         }

@@ -117,6 +117,14 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
             notes.addAll(Conclusions.constraints(context.system));
             notes.addAll(Conclusions.renamed(context.system));
             notes.addAll(weaknesses());
+            context.system.terminations().stream()
+                    .filter(chain -> runs.broken().containsKey(chain.name())
+                            && chain.links().size() == 1
+                            && chain.links().get(0).conditions().size() > 1)
+                    .forEach(
+                            chain -> notes.add(
+                                    "\"" + chain.name()
+                                            + "\" has one good round, since each then is one round; if its conditions are for successive rounds, put then() between them"));
         }
         return new Verdicts(
                 decided,

@@ -13,6 +13,7 @@ import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.reduction.Flattening;
@@ -55,6 +56,7 @@ public final class GroupSolver implements AutoCloseable {
 
     private final Z3 z3;
     private final long units;
+    private final Term size;
     private final StandIns standIns;
     private final SearchDomains domains;
     private @Nullable Translated translated;
@@ -63,6 +65,7 @@ public final class GroupSolver implements AutoCloseable {
         this.z3 = z3;
         this.units = units;
         this.standIns = StandIns.of(vocabulary);
+        this.size = Terms.integer(n);
         Sequent near = standIns.nearer(vocabulary);
         this.domains = new SearchDomains(
                 near,
@@ -175,10 +178,11 @@ public final class GroupSolver implements AutoCloseable {
         }
 
         private Term plain(Term formula) {
-            Term plain = flattening.flat(
-                    standIns.isEmpty()
-                            ? formula
-                            : standIns.nearer(new Labelled("formula", formula)).formula());
+            Term near = standIns.isEmpty()
+                    ? formula
+                    : standIns.nearer(new Labelled("formula", formula)).formula();
+            // with a number for n, thresholds need no division
+            Term plain = flattening.flat(Rewriting.rewrite(near, part -> part.equals(Terms.n()) ? size : part));
             pinned.putAll(flattening.pinned());
             Stream.concat(flattening.definitions().stream(), flattening.conventions().stream())
                     .filter(defined::add)

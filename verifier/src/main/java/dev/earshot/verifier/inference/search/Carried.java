@@ -30,6 +30,8 @@ final class Carried {
 
     private final Set<Object> carried = new LinkedHashSet<>();
 
+    private final Set<Object> ordered = new HashSet<>();
+
     /** @param formulas of the code and the claims */
     Carried(TransitionSystem system, List<Term> formulas) {
         for (Tense tense : Tense.values()) {
@@ -43,6 +45,11 @@ final class Carried {
 
     boolean contains(Function function) {
         return carried.contains(now.getOrDefault(function, function));
+    }
+
+    /** Whether it matters which of two inputs is smaller. */
+    boolean isOrdered() {
+        return carried.stream().anyMatch(it -> it instanceof Function && ordered.contains(it));
     }
 
     /** The integers that stand in for an input, such as -1 for none. */
@@ -60,6 +67,9 @@ final class Carried {
             Set<Term> seen = new HashSet<>();
             apply.arguments().forEach(side -> collect(side, met, seen));
             meetings.add(met);
+            if (!apply.is(Operator.EQ) && apply.arguments().stream().noneMatch(Literal.class::isInstance)) {
+                ordered.addAll(met);
+            }
         }
     }
 

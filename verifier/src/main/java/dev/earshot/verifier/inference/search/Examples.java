@@ -1,15 +1,18 @@
 package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.Global;
+import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.GoodPhaseWatch;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.sampling.GuidedRuns;
 import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
+import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
@@ -18,11 +21,13 @@ import dev.earshot.verifier.validation.ExecutedStructure;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +53,9 @@ final class Examples {
     private final Grammar grammar;
     private final Budget budget;
     private final List<Source<?>> sources = new ArrayList<>();
-    /** By the place of the round that starts there. Views are only appended. */
-    private final List<List<View>> views = new ArrayList<>();
+    private final Points points;
+    /** By their point. Views are only appended. */
+    private final Map<Integer, List<View>> views = new HashMap<>();
 
     private final Set<Long> fingerprints = new HashSet<>();
     private int states;
@@ -59,7 +65,7 @@ final class Examples {
         this.system = system;
         this.grammar = grammar;
         this.budget = budget;
-        system.rounds().forEach(round -> views.add(new ArrayList<>()));
+        this.points = new Points(system);
     }
 
     /** Lets later batches run these instances among n processes, or some that are evenly spread among them. */
@@ -83,13 +89,13 @@ final class Examples {
         return states;
     }
 
-    List<View> at(int round) {
-        return views.get(round);
+    List<View> at(int point) {
+        return views.computeIfAbsent(point, any -> new ArrayList<>());
     }
 
     /** Takes a state that was not executed for an example, as far as these literals go. */
-    void accept(int round, List<View> state, BitSet literals) {
-        state.forEach(view -> at(round).add(view.restrictedTo(literals)));
+    void accept(int point, List<View> state, BitSet literals) {
+        state.forEach(view -> at(point).add(view.restrictedTo(literals)));
     }
 
     /** Uniformly random runs pass through good phases, and guided ones reach rare states. */
@@ -98,7 +104,11 @@ final class Examples {
         private final int n;
         private final int rounds;
         private @Nullable GuidedRuns<P> guided;
+        private final int[] outline = grammar.outline();
+        private long shape;
         private int left;
+        /** For each termination, the indices of the good rounds that may come next in this run. */
+        private final Map<String, List<Integer>> underWay = new HashMap<>();
 
         Source(Protocol<P> protocol, int n, int rounds) {
             this.protocol = protocol;
@@ -134,14 +144,18 @@ final class Examples {
         private void guided() {
             if (guided == null) {
                 guided = new GuidedRuns<>(protocol, n, protocol.spec().assumptions(), VALUES, 0);
-                guided.observe(this::observe);
+                guided.observe(this::observe, usual -> batches % 3 == 0 ? usual : shape);
             }
             Set<String> claims = system.claims().stream()
                     .filter(it -> it.kind() != StatedClaim.Kind.REACHABLE)
                     .map(StatedClaim::name)
-                    .collect(Collectors.toSet());
+                    .collect(Collectors.toCollection(HashSet::new));
+            system.terminations().stream()
+                    .map(GoodRounds::name)
+                    .filter(points::hasGaps)
+                    .forEach(claims::add);
             for (int run = 0; left-- > 0; run++) {
-                if (guided.run(claims, Math.max(12, 6 * views.size()), run % 4 == 0)
+                if (guided.run(claims, Math.max(12, 6 * system.rounds().size()), run % 4 == 0)
                         .isPresent()) {
                     throw new Refuted();
                 }
@@ -151,6 +165,7 @@ final class Examples {
         private void observe(Lockstep<P> run) {
             left--;
             budget.spend(Budget.STATE * n);
+            Set<Integer> reached = reached(run);
             List<List<Object>> now = fields(run, run.now());
             List<List<Object>> initial = fields(run, run.initial());
             P any = run.now().processes().get(0);
@@ -168,13 +183,64 @@ final class Examples {
                                 at -> new Value.Process(any.rotating((int) ((Value.Int) at.get(0)).value())
                                         .index()))
                         .build();
-                int round = run.round() % views.size();
-                grammar.views(state).stream()
-                        .filter(view -> fingerprints.add(view.fingerprint() + round))
-                        .forEach(at(round)::add);
+                List<View> seen = grammar.views(state);
+                shape = (long) run.round() % system.rounds().size() * (n + 1)
+                        + (system.assumptions().isEmpty()
+                                ? 0
+                                : run.now().alive().size());
+                for (int literal : outline) {
+                    shape = shape * 1_000_003
+                            + (seen.stream().allMatch(view -> view.masks[literal] == view.everyone()) ? 1 : 0);
+                }
+                for (View view : seen) {
+                    long fingerprint = view.fingerprint();
+                    for (int point : reached) {
+                        if (fingerprints.add(fingerprint + point)) {
+                            at(point).add(view);
+                        }
+                    }
+                }
                 states++;
             } catch (ArithmeticException e) {
                 // an input at the end of its range; other runs have smaller ones
+            }
+        }
+
+        /** The points at which the run stands. */
+        private Set<Integer> reached(Lockstep<P> run) {
+            int round = run.round() % system.rounds().size();
+            Set<Integer> reached = new TreeSet<>(Set.of(round));
+            for (GoodPhases<P> chain : protocol.spec().terminations()) {
+                if (points.hasGaps(chain.name())) {
+                    List<Integer> next =
+                            run.reading("good phases of " + protocol.name(), () -> next(chain, run, round));
+                    underWay.put(chain.name(), next);
+                    next.forEach(link -> reached.add(points.before(chain.name(), link)));
+                }
+            }
+            return reached;
+        }
+
+        private List<Integer> next(GoodPhases<P> chain, Lockstep<P> run, int round) {
+            List<Integer> next = new ArrayList<>();
+            List<GoodPhases.Link<P>> links = chain.links();
+            for (int link : underWay.getOrDefault(chain.name(), List.of())) {
+                if (run.hasStepped() && link + 1 < links.size() && isGood(links.get(link), run)) {
+                    next.add(link + 1);
+                }
+            }
+            if (round == 0 && GoodPhaseWatch.canStart(chain, run)) {
+                next.add(0);
+            }
+            return next;
+        }
+
+        private boolean isGood(GoodPhases.Link<P> link, Lockstep<P> run) {
+            try {
+                return link.conditions().stream().allMatch(condition -> condition.allows(run.before()));
+            } catch (RuntimeException e) {
+                // the author's condition throws, which the verification reports
+                return false;
             }
         }
 

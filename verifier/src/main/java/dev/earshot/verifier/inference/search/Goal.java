@@ -12,7 +12,9 @@ final class Goal {
     /** Stands for the round of a goal about the initial state, where no lemma is assumed. */
     static final int START = -1;
 
-    /** At whose start lemmas may be assumed. */
+    /** Where lemmas may be assumed; see {@link Points}. */
+    final int point;
+    /** The round that starts there. */
     final int round;
 
     final Sequent sequent;
@@ -33,7 +35,8 @@ final class Goal {
     Status status = Status.OPEN;
     List<Lemma.At> support = List.of();
 
-    Goal(int round, Sequent sequent, Optional<Lemma.At> keeps, List<Integer> groups) {
+    Goal(int point, int round, Sequent sequent, Optional<Lemma.At> keeps, List<Integer> groups) {
+        this.point = point;
         this.round = round;
         this.sequent = sequent;
         this.keeps = keeps;

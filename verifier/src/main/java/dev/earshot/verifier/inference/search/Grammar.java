@@ -90,7 +90,9 @@ final class Grammar {
                     compare(
                             one,
                             other.term(),
-                            landmarks.ordered.contains(one.term().sort()));
+                            one.isCarried()
+                                    ? landmarks.carried.isOrdered()
+                                    : landmarks.ordered.contains(one.term().sort()));
                 }
             }
         }
@@ -159,7 +161,13 @@ final class Grammar {
     }
 
     private void flag(Term test) {
-        atom(false, test, Literal.TRUE, test.free().isEmpty() ? 1.2 : 1);
+        atom(
+                false,
+                test,
+                Literal.TRUE,
+                Rewriting.functions(test).contains(Function.NUMBER)
+                        ? 1.6
+                        : test.free().isEmpty() ? 1.2 : 1);
     }
 
     /** Adds the literals of a comparison, and returns the number of the plain one, or -1 if there is none. */
@@ -229,6 +237,22 @@ final class Grammar {
         BitSet all = new BitSet();
         all.set(0, literals.size());
         return all;
+    }
+
+    /** The literals that test or equate fields. Which of them hold everywhere is the rough shape of a state. */
+    int[] outline() {
+        return IntStream.range(0, literals.size())
+                .filter(i -> {
+                    Guarded literal = literals.get(i);
+                    return literal.ifAbsent()
+                            && !literal.atom().isOrder()
+                            && (!literal.isNegated() || literal.term().free().size() == 1)
+                            && (literal.term().free().size() == 2
+                                    || literal.symbols().size() == 1)
+                            && literal.symbols().stream().allMatch(it -> it.role() == Role.STATE)
+                            && (literal.cost() == 1);
+                })
+                .toArray();
     }
 
     /** The state from each of its processes. */

@@ -50,6 +50,7 @@ final class Induction implements AutoCloseable {
     record Answer(Optional<Supplier<Structure>> counterexample, List<Lemma.At> needed) {}
 
     final TransitionSystem system;
+    final Points points;
     final List<Wanted> wanted = new ArrayList<>();
 
     private final Prover prover;
@@ -70,6 +71,7 @@ final class Induction implements AutoCloseable {
     /** @param groups in which counterexamples are searched */
     Induction(Session session, Prover prover, List<Integer> groups, Budget budget) {
         this.system = session.system().unguided();
+        this.points = new Points(system);
         this.least = session.groups().least();
         this.prover = prover;
         this.groups = groups;
@@ -105,10 +107,17 @@ final class Induction implements AutoCloseable {
                         .map(it -> markers.indexOf(it.formula()))
                         .filter(round -> round >= 0)
                         .findFirst()
-                        .ifPresent(round -> ways.add(
-                                new Goal(round, new Sequent(way.name(), given, way.goal()), Optional.empty(), groups)));
+                        .ifPresent(round -> ways.add(new Goal(
+                                point(obligation, round),
+                                round,
+                                new Sequent(way.name(), given, way.goal()),
+                                Optional.empty(),
+                                groups)));
             }
-            if (!ways.isEmpty() && !obligation.claim().equals(name)) {
+            if (!ways.isEmpty() && obligation.claim().equals(name)) {
+                steps.set(obligation.round(), ways.get(0).sequent.hypotheses());
+                vocabulary.addAll(premises(ways.get(0)));
+            } else if (!ways.isEmpty()) {
                 wanted.add(new Wanted(obligation, ways));
                 if (obligation.kind() != Obligation.Kind.IN_RANGE) {
                     ways.forEach(way -> vocabulary.addAll(premises(way)));
@@ -122,9 +131,38 @@ final class Induction implements AutoCloseable {
         return steps.size();
     }
 
-    /** The rounds that lead to the start of this one. */
-    List<Integer> before(int round) {
-        return round == 0 ? List.of(Goal.START, rounds() - 1) : List.of(round - 1);
+    /** The goals of the good rounds that were collected so far. */
+    private List<Goal> links(String termination) {
+        return wanted.stream()
+                .filter(it -> it.obligation().kind() == Obligation.Kind.LINK
+                        && it.obligation().claim().equals(termination))
+                .map(it -> it.ways().get(0))
+                .toList();
+    }
+
+    private int point(Obligation next, int round) {
+        boolean isOfGoodRound = next.kind() == Obligation.Kind.LINK || next.kind() == Obligation.Kind.POSSIBLE;
+        return isOfGoodRound && points.hasGaps(next.claim())
+                ? points.before(next.claim(), links(next.claim()).size())
+                : round;
+    }
+
+    /** That each way to its point establishes the lemma. */
+    List<Goal> goalsOf(Lemma.At lemma) {
+        if (points.isGap(lemma.point())) {
+            Points.Gap gap = points.gap(lemma.point());
+            Goal link = links(gap.termination()).get(gap.link());
+            return List.of(new Goal(
+                    link.point,
+                    link.round,
+                    link.sequent.withGoal("lemma", after(link.round, lemma.term())),
+                    Optional.of(lemma),
+                    groups));
+        }
+        List<Integer> before = lemma.point() == 0 ? List.of(Goal.START, rounds() - 1) : List.of(lemma.point() - 1);
+        return before.stream()
+                .map(round -> establishing(round, lemma.term(), Optional.of(lemma)))
+                .toList();
     }
 
     Term after(int round, Term formula) {
@@ -134,6 +172,7 @@ final class Induction implements AutoCloseable {
     /** That the formula holds at the end of the round. */
     Goal establishing(int round, Term formula, Optional<Lemma.At> lemma) {
         return new Goal(
+                round,
                 round,
                 new Sequent(
                         "inference",
@@ -282,13 +321,6 @@ final class Induction implements AutoCloseable {
                 .toList();
         // a hypothesis that defines a function is inlined, and so is in no core
         return Optional.of(used.equals(all) || briefly(goal, used) instanceof Outcome.Proved ? used : all);
-    }
-
-    boolean provesAtLength(Goal goal) {
-        Outcome outcome = prover.prove(
-                prover.searched(List.of(sequent(goal, goal.support)), least).get(0), Prover.Patience.LITTLE);
-        budget.spend(2 * outcome.effort());
-        return outcome instanceof Outcome.Proved;
     }
 
     private static String label(int index) {

@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
 
 /** A formula that may be an invariant: a clause, or one of the author's properties. */
 final class Lemma {
-    /** That a lemma holds at the start of a round. */
-    record At(Lemma lemma, int round) {
+    /** That a lemma holds at one of the {@link Points}. */
+    record At(Lemma lemma, int point) {
         Term term() {
-            return lemma.readings.apply(round);
+            return lemma.readings.apply(point);
         }
     }
 
@@ -25,47 +25,47 @@ final class Lemma {
     private final Optional<Clause> clause;
     private final IntFunction<Term> readings;
     private final BitSet rejected = new BitSet();
-    /** For each round, how many examples it has passed. */
+    /** For each point, how many examples it has passed. */
     private final Map<Integer, Integer> passed = new HashMap<>();
 
     Lemma(Clause clause, Term term, double cost) {
         this.clause = Optional.of(clause);
         this.property = Optional.empty();
-        this.readings = round -> term;
+        this.readings = point -> term;
         this.cost = cost;
     }
 
     Lemma(StatedClaim property, int rounds) {
         this.clause = Optional.empty();
         this.property = Optional.of(property);
-        this.readings = round -> property.at(round).orElseThrow().formula();
+        this.readings = point -> property.at(point).orElseThrow().formula();
         this.cost = 0;
-        IntStream.range(0, rounds).filter(round -> property.at(round).isEmpty()).forEach(rejected::set);
+        IntStream.range(0, rounds).filter(point -> property.at(point).isEmpty()).forEach(rejected::set);
     }
 
-    At at(int round) {
-        return new At(this, round);
+    At at(int point) {
+        return new At(this, point);
     }
 
     Clause clause() {
         return clause.orElseThrow();
     }
 
-    void reject(int round) {
-        rejected.set(round);
+    void reject(int point) {
+        rejected.set(point);
     }
 
-    boolean isRejected(int round) {
-        return rejected.get(round);
+    boolean isRejected(int point) {
+        return rejected.get(point);
     }
 
-    /** Whether nothing is known against it at the start of the round. */
-    boolean isPlausible(int round, Examples examples) {
-        if (!isRejected(round) && clause.isPresent()) {
-            List<View> views = examples.at(round);
-            rejected.set(round, clause.get().excludes(views.subList(passed.getOrDefault(round, 0), views.size())));
-            passed.put(round, views.size());
+    /** Whether nothing is known against it at the point. */
+    boolean isPlausible(int point, Examples examples) {
+        if (!isRejected(point) && clause.isPresent()) {
+            List<View> views = examples.at(point);
+            rejected.set(point, clause.get().excludes(views.subList(passed.getOrDefault(point, 0), views.size())));
+            passed.put(point, views.size());
         }
-        return !isRejected(round);
+        return !isRejected(point);
     }
 }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +41,6 @@ final class ProofGraph {
 
     private @Nullable List<Lemma.At> basics;
 
-    /** A long attempt at a proof is so costly where it fails that only one may. */
-    private boolean mayTryLong = true;
-
     ProofGraph(Induction induction, Examples examples, Supporter supporter, Workers.Told progress) {
         this.induction = induction;
         this.examples = examples;
@@ -58,8 +56,8 @@ final class ProofGraph {
         return claim.kind() == StatedClaim.Kind.PROPERTY || claim.kind() == StatedClaim.Kind.PROPERTY_SINCE_START;
     }
 
-    List<Lemma.At> proved() {
-        return List.copyOf(proved);
+    List<Lemma.At> proved(Predicate<Integer> atPoint) {
+        return proved.stream().filter(it -> atPoint.test(it.point())).toList();
     }
 
     /** What is true of all sampled states, and simple or claimed. */
@@ -88,7 +86,7 @@ final class ProofGraph {
     }
 
     private boolean isPlausible(Lemma.At each) {
-        return proved.contains(each) || each.lemma().isPlausible(each.round(), examples);
+        return proved.contains(each) || each.lemma().isPlausible(each.point(), examples);
     }
 
     /** Whether the goal was proved for every n, with all lemmas that it rests on. */
@@ -119,8 +117,9 @@ final class ProofGraph {
                 return false;
             }
             Lemma failed = goal.keeps.get().lemma();
-            failed.reject(goal.keeps.get().round());
-            if (basics().stream().noneMatch(it -> it.lemma().equals(failed))) {
+            failed.reject(goal.keeps.get().point());
+            if (!induction.points.isGap(goal.keeps.get().point())
+                    && basics().stream().noneMatch(it -> it.lemma().equals(failed))) {
                 // to establish it anew in each phase takes lemmas that merely restate it
                 IntStream.range(0, induction.rounds()).forEach(failed::reject);
             }
@@ -141,15 +140,9 @@ final class ProofGraph {
         all.add(goal);
         for (Lemma.At lemma : goal.support) {
             if (!proved.contains(lemma) && used.add(lemma)) {
-                goals.computeIfAbsent(lemma, this::goalsOf).forEach(each -> collect(each, used, all));
+                goals.computeIfAbsent(lemma, induction::goalsOf).forEach(each -> collect(each, used, all));
             }
         }
-    }
-
-    private List<Goal> goalsOf(Lemma.At lemma) {
-        return induction.before(lemma.round()).stream()
-                .map(round -> induction.establishing(round, lemma.term(), Optional.of(lemma)))
-                .toList();
     }
 
     /** The lemmas that cost little or nothing more, the cheapest first. */
@@ -159,7 +152,8 @@ final class ProofGraph {
         }
         List<Lemma.At> inUse = Stream.concat(proved.stream(), used.stream()).toList();
         Set<Lemma.At> known = new LinkedHashSet<>(Supporter.at(inUse, goal.round));
-        goal.keeps.ifPresent(kept -> known.add(kept.lemma().at(goal.round)));
+        known.addAll(Supporter.at(inUse, goal.point));
+        goal.keeps.ifPresent(kept -> known.add(supporter.placed(kept.lemma(), goal)));
         known.addAll(basics(goal.round));
         inUse.forEach(each -> known.add(each.lemma().at(goal.round)));
         properties.forEach(each -> known.add(each.at(goal.round)));
@@ -197,13 +191,7 @@ final class ProofGraph {
             return true;
         }
         boolean hasLearned = induction.failsInLargerGroup(goal);
-        if (!hasLearned && mayTryLong) {
-            mayTryLong = induction.provesAtLength(goal);
-            if (mayTryLong) {
-                goal.status = Goal.Status.PROVED;
-                return true;
-            }
-        }
+
         if (!hasLearned && goal.isClaimed() && goal.unhelpful.size() < RETRIES) {
             hasLearned = goal.support.stream()
                     .map(Lemma.At::lemma)

@@ -2,6 +2,10 @@ package dev.earshot.verifier.inference.search;
 
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Operator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
@@ -9,6 +13,7 @@ import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.DeepStack;
+import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
@@ -50,6 +55,14 @@ public final class Search {
     public record Invariant(StatedClaim claim, String statement) {}
 
     /**
+     * What holds after a good round of which the author claims nothing.
+     *
+     * @param link the index of the round in the termination
+     * @param comment says in Java what to write there
+     */
+    public record Step(String termination, int link, Term formula, String comment) {}
+
+    /**
      * The first goal that stays open.
      *
      * @param claim the name of the author's claim
@@ -71,20 +84,53 @@ public final class Search {
     public record Found(
             Ending ending,
             List<Invariant> invariants,
+            List<Step> steps,
             Set<String> closed,
             Optional<Open> open,
             int candidates,
             int states,
             int counterexamples,
             long effort) {
-        /** The Java of the invariants. */
+        /** The Java of the invariants, then that of the steps. */
         public List<String> statements() {
-            return invariants.stream().map(Invariant::statement).toList();
+            return Stream.concat(
+                            invariants.stream().map(Invariant::statement),
+                            steps.stream().map(Step::comment))
+                    .toList();
         }
 
-        /** The system with the invariants, as ones that the author did not state. */
+        /** The system with the invariants, as ones that the author did not state, and with the steps. */
         public TransitionSystem addedTo(TransitionSystem system) {
-            return system.withFound(invariants.stream().map(Invariant::claim).toList());
+            return new TransitionSystem(
+                            system.name(),
+                            system.variables(),
+                            system.parameters(),
+                            system.constraints(),
+                            system.initial(),
+                            system.rounds(),
+                            system.presence(),
+                            system.assumptions(),
+                            system.enforced(),
+                            system.claims(),
+                            system.terminations().stream().map(this::filled).toList())
+                    .withFound(invariants.stream().map(Invariant::claim).toList());
+        }
+
+        private GoodRounds filled(GoodRounds chain) {
+            List<GoodRounds.Link> links = new ArrayList<>(chain.links());
+            for (Step step : steps) {
+                if (step.termination().equals(chain.name())) {
+                    GoodRounds.Link link = links.get(step.link());
+                    StatedClaim blank = link.reached();
+                    StatedClaim.At at = new StatedClaim.At(blank.at().get(0).round(), step.formula(), List.of());
+                    links.set(
+                            step.link(),
+                            new GoodRounds.Link(
+                                    link.conditions(),
+                                    new StatedClaim(blank.kind(), blank.name(), blank.where(), List.of(at))));
+                }
+            }
+            return new GoodRounds(chain.name(), chain.where(), chain.start(), links);
         }
     }
 
@@ -126,6 +172,12 @@ public final class Search {
         Stream.concat(groups.stream(), Stream.of(1, 2, 4, 5))
                 .distinct()
                 .forEach(n -> examples.include(n, among.apply(n)));
+        if (grammar.thresholds.stream()
+                .anyMatch(it ->
+                        Rewriting.contains(it, part -> part instanceof Apply apply && apply.is(Operator.DIV)))) {
+            // up to five processes, n / 3 is no more than one
+            examples.include(View.LARGEST_GROUP, among.apply(View.LARGEST_GROUP));
+        }
         try (Induction induction = new Induction(session, prover, groups, budget)) {
             Supporter supporter = new Supporter(grammar, examples, induction, budget);
             ProofGraph graph = new ProofGraph(induction, examples, supporter, progress);
@@ -134,6 +186,7 @@ public final class Search {
             if (prover.isCancelled() || ending == Ending.REFUTED) {
                 return new Found(
                         prover.isCancelled() ? Ending.CANCELLED : ending,
+                        List.of(),
                         List.of(),
                         Set.of(),
                         Optional.empty(),
@@ -144,7 +197,9 @@ public final class Search {
             }
             Set<String> taken = FoundNames.taken(system);
             taken.addAll(reserved);
-            List<Invariant> invariants = new Statements(protocol, parts, taken).of(graph.proved());
+            Statements statements = new Statements(protocol, parts, taken);
+            Points points = induction.points;
+            List<Invariant> invariants = statements.of(graph.proved(point -> !points.isGap(point)));
             TransitionSystem stronger =
                     system.withFound(invariants.stream().map(Invariant::claim).toList());
             Optional<Open> open = search.failed.stream()
@@ -153,6 +208,7 @@ public final class Search {
             return new Found(
                     ending,
                     invariants,
+                    statements.steps(graph.proved(points::isGap), points),
                     search.closed,
                     open,
                     supporter.candidates(),

@@ -122,9 +122,10 @@ final class Separator {
         List<int[]> groups =
                 Arrays.stream(examples).map(view -> view.leastCounts).distinct().toList();
         Set<List<Integer>> seen = new HashSet<>();
-        // "some" is the weakest, and comes last
-        int[] thresholds = IntStream.range(0, grammar.thresholds.size())
+        // of thresholds that agree in small groups, the code's is kept; "some" is the weakest, and comes last
+        int[] thresholds = IntStream.concat(IntStream.range(2, grammar.thresholds.size()), IntStream.range(0, 2))
                 .filter(i -> seen.add(groups.stream().map(least -> least[i]).toList()))
+                .sorted()
                 .boxed()
                 .sorted(Comparator.comparing(i -> grammar.thresholds.get(i).equals(Landmarks.SOME)))
                 .mapToInt(i -> i)

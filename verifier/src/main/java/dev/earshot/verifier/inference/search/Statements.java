@@ -4,6 +4,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -47,6 +49,27 @@ final class Statements {
         return alike.values().stream().map(this::invariant).toList();
     }
 
+    /** What the lemmas say of the ends of good rounds. */
+    List<Search.Step> steps(List<Lemma.At> lemmas, Points points) {
+        Map<Integer, List<Term>> byPoint = new TreeMap<>();
+        lemmas.forEach(each ->
+                byPoint.computeIfAbsent(each.point(), any -> new ArrayList<>()).add(each.term()));
+        List<Search.Step> steps = new ArrayList<>();
+        byPoint.forEach((point, terms) -> {
+            Points.Gap gap = points.gap(point);
+            String name = terms.stream().map(it -> Names.of(it, parts)).collect(Collectors.joining("; "));
+            Term all = Terms.and(terms);
+            steps.add(new Search.Step(
+                    gap.termination(),
+                    gap.link(),
+                    all,
+                    "// in " + quoted(gap.termination()) + ", for the then() of round " + (gap.link() + 1)
+                            + ":\n//     .then(" + quoted(name) + ", g -> "
+                            + JavaText.of(all, parts, List.of()).orElseGet(all::toString) + ")"));
+        });
+        return steps;
+    }
+
     private Search.Invariant invariant(List<Lemma.At> readings) {
         Term term = readings.get(0).term();
         Optional<StatedClaim> property = readings.get(0).lemma().property;
@@ -57,8 +80,8 @@ final class Statements {
                 name,
                 PLACE,
                 readings.stream()
-                        .sorted(Comparator.comparingInt(Lemma.At::round))
-                        .map(it -> new StatedClaim.At(it.round(), it.term(), List.of()))
+                        .sorted(Comparator.comparingInt(Lemma.At::point))
+                        .map(it -> new StatedClaim.At(it.point(), it.term(), List.of()))
                         .toList());
         return new Search.Invariant(
                 claim,

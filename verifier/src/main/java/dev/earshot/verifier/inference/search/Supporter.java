@@ -98,7 +98,7 @@ final class Supporter {
     }
 
     static List<Lemma.At> at(List<Lemma.At> lemmas, int round) {
-        return lemmas.stream().filter(each -> each.round() == round).toList();
+        return lemmas.stream().filter(each -> each.point() == round).toList();
     }
 
     /**
@@ -123,12 +123,17 @@ final class Supporter {
                 return Optional.empty();
             }
             assumed.subList(known.size(), assumed.size()).clear();
-            chosen.get().forEach(lemma -> assumed.add(lemma.at(goal.round)));
+            chosen.get().forEach(lemma -> assumed.add(placed(lemma, goal)));
             answer = induction.check(goal, assumed);
         }
         List<Lemma.At> needed = minimal(goal, answer.needed());
         needed.stream().filter(it -> !known.contains(it)).forEach(it -> tried.add(it.lemma()));
         return Optional.of(needed);
+    }
+
+    /** Between good rounds, a lemma is an invariant if it may be one. */
+    Lemma.At placed(Lemma lemma, Goal goal) {
+        return lemma.at(goal.point == goal.round || lemma.isPlausible(goal.round, examples) ? goal.round : goal.point);
     }
 
     private List<Lemma.At> minimal(Goal goal, List<Lemma.At> enough) {
@@ -155,9 +160,9 @@ final class Supporter {
         Attempt(Goal goal) {
             this.goal = goal;
             this.slice = grammar.over(induction.cone(goal));
-            this.near = new Separator(grammar, examples.at(goal.round), slice, budget);
+            this.near = new Separator(grammar, examples.at(goal.point), slice, budget);
             tried.stream()
-                    .filter(it -> it.isPlausible(goal.round, examples) && !goal.unhelpful.contains(it))
+                    .filter(it -> it.isPlausible(goal.point, examples) && isWelcome(it))
                     .forEach(it -> cover.offer(it, it.cost / 2));
         }
 
@@ -170,7 +175,7 @@ final class Supporter {
                 goal.keeps
                         .filter(any -> !goal.isClaimed() && goal.unhelpful.isEmpty())
                         .ifPresent(kept -> examples.accept(
-                                kept.round(),
+                                kept.point(),
                                 grammar.views(step, term -> induction.after(goal.round, term)),
                                 grammar.over(Rewriting.functions(kept.term()))));
                 return Optional.empty();
@@ -196,17 +201,25 @@ final class Supporter {
                 return true;
             }
             if (wide == null) {
-                wide = new Separator(grammar, examples.at(goal.round), grammar.all(), budget);
+                wide = new Separator(grammar, examples.at(goal.point), grammar.all(), budget);
             }
             return wide.separate(start, known, 1, 4, this::offer)
                     || near.separate(start, known, 1, all - 1, this::offer)
                     || (goal.isClaimed() && wide.separate(start, known, 1, all, this::offer));
         }
 
+        /** The claim of a good round cannot speak of the initial state. */
+        private boolean isWelcome(Lemma lemma) {
+            return !lemma.isRejected(goal.point)
+                    && !goal.unhelpful.contains(lemma)
+                    && (goal.point == goal.round
+                            || !Statements.speaksOfStart(lemma.at(goal.point).term()));
+        }
+
         private boolean offer(Clause clause) {
             budget.spend(Budget.STATE);
             Lemma lemma = lemma(clause);
-            boolean isWelcome = !lemma.isRejected(goal.round) && !goal.unhelpful.contains(lemma);
+            boolean isWelcome = isWelcome(lemma);
             if (isWelcome) {
                 cover.offer(lemma, lemma.cost);
             }
