@@ -275,7 +275,8 @@ class DiagnosisTest {
     void a_true_claim_without_a_proof_is_the_provers_fault_and_asks_for_no_invariant() {
         ClaimReport claim = claim(
                 adopt(spec -> spec.property(
-                        "positions", g -> g.forAll(p -> g.count(q -> q.position() < p.position()) == p.position()))),
+                        "positions",
+                        g -> g.forAll(p -> g.count(q -> q.right().index() < p.position()) == p.position()))),
                 "positions");
 
         assertThat(diagnosis(claim).cause()).isEqualTo(Cause.PROVER);
@@ -294,7 +295,7 @@ class DiagnosisTest {
                         "positions",
                         (g, after) -> g.forAll(p -> after.at(p).shown == p.shown
                                 || after.at(p).alone
-                                || g.count(q -> q.position() < p.position()) == p.position()))),
+                                || g.count(q -> q.right().index() < p.position()) == p.position()))),
                 "positions");
 
         assertThat(next(claim))
@@ -309,8 +310,8 @@ class DiagnosisTest {
         ClaimReport claim = claim(
                 adopt(spec -> spec.step(
                         "positions",
-                        (g, after) -> g.forAll(p ->
-                                after.at(p).ts == 1 || g.count(q -> q.position() < p.position()) == p.position()))),
+                        (g, after) -> g.forAll(p -> after.at(p).ts == 1
+                                || g.count(q -> q.right().index() < p.position()) == p.position()))),
                 "positions");
 
         assertThat(next(claim)).startsWith("Take changes no field of \"positions\", so no lemma about it helps");
@@ -359,7 +360,8 @@ class DiagnosisTest {
         ClaimReport claim = claim(
                 adopt(spec -> spec.lemma(
                                 "positions",
-                                (g, after) -> g.forAll(p -> g.count(q -> q.position() < p.position()) == p.position()))
+                                (g, after) ->
+                                        g.forAll(p -> g.count(q -> q.right().index() < p.position()) == p.position()))
                         .in(Adopt.Show.class)),
                 "positions");
 
