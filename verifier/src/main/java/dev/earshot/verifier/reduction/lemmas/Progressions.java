@@ -21,7 +21,7 @@ import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.kernel.Progression;
-import dev.earshot.verifier.reduction.normal.Conditions;
+import dev.earshot.verifier.reduction.normal.CountConditions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -132,7 +132,7 @@ public final class Progressions {
         List<Term> periodic = new ArrayList<>();
         List<Limit> limits = new ArrayList<>();
         for (Term conjunct :
-                Conditions.conjuncts(Rewriting.rewrite(condition, it -> it.equals(natural) ? Literal.TRUE : it))) {
+                CountConditions.conjuncts(Rewriting.rewrite(condition, it -> it.equals(natural) ? Literal.TRUE : it))) {
             if (residues(conjunct, division).stream().noneMatch(it -> Rewriting.contains(it, PERIOD::equals))) {
                 periodic.add(conjunct);
             } else if (!limits.addAll(limits(conjunct, division))) {

@@ -49,15 +49,16 @@ final class Cone {
     /** Formulas whose conjunction is equivalent: a quantifier keeps only the conjuncts that need it. */
     static List<Term> parts(Term formula) {
         List<Term> parts = new ArrayList<>();
-        for (Term conjunct : Conditions.conjuncts(formula)) {
+        for (Term conjunct : CountConditions.conjuncts(formula)) {
             if (!(conjunct instanceof Bind bind)) {
                 parts.add(conjunct);
             } else if (bind.is(Binder.FOR_ALL)) {
-                List<Term> inner = bind.body() instanceof Bind ? parts(bind.body()) : Conditions.conjuncts(bind.body());
+                List<Term> inner =
+                        bind.body() instanceof Bind ? parts(bind.body()) : CountConditions.conjuncts(bind.body());
                 inner.forEach(part -> parts.add(Terms.forAll(bind.variables(), part)));
             } else {
                 List<Term> bound = new ArrayList<>();
-                Conditions.conjuncts(bind.body())
+                CountConditions.conjuncts(bind.body())
                         .forEach(part ->
                                 (Collections.disjoint(part.free(), bind.variables()) ? parts : bound).add(part));
                 parts.add(Terms.exists(bind.variables(), Terms.and(bound)));

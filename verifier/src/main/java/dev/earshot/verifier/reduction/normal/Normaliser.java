@@ -28,7 +28,7 @@ public final class Normaliser {
         if (plain.functions().contains(Function.NUMBER)) {
             return plain;
         }
-        Sequent sorted = rewritten(rewritten(Cone.of(plain), Tallies::byValues), Conditions::normalised);
+        Sequent sorted = rewritten(rewritten(Cone.of(plain), Tallies::byValues), CountConditions::normalised);
         Set<Integer> mailboxes = new HashSet<>();
         for (Labelled each : Stream.concat(sorted.hypotheses().stream(), Stream.of(sorted.goal()))
                 .toList()) {
@@ -51,7 +51,7 @@ public final class Normaliser {
                 && some.is(Binder.EXISTS)
                 && some.variables().size() == 1
                 && some.variable().sort().equals(Sort.PID)) {
-            Term number = Conditions.normalised(Terms.count(some.variable(), some.body()));
+            Term number = CountConditions.normalised(Terms.count(some.variable(), some.body()));
             Term size = number instanceof Apply guarded && guarded.is(Operator.ITE)
                     ? guarded.argument(guarded.argument(1) instanceof Bind ? 1 : 2)
                     : number;

@@ -62,9 +62,9 @@ final class Tallies {
 
     /** The body without the voter. Adds the variables that take its place. */
     private static Optional<Term> restated(Term body, Var voter, Bind tally, List<Var> variables) {
-        List<Term> conjuncts = Conditions.conjuncts(body);
+        List<Term> conjuncts = CountConditions.conjuncts(body);
         List<Term> members = new ArrayList<>(conjuncts);
-        members.retainAll(Conditions.conjuncts(Rewriting.instantiate(tally, List.of(voter))));
+        members.retainAll(CountConditions.conjuncts(Rewriting.instantiate(tally, List.of(voter))));
         Term rest =
                 Terms.and(conjuncts.stream().filter(it -> !members.contains(it)).toList());
         List<Term> votes = votes(tally, voter);
@@ -108,7 +108,7 @@ final class Tallies {
     /** The values of the voter that the counted processes share. */
     private static List<Term> votes(Bind tally, Var voter) {
         List<Term> votes = new ArrayList<>();
-        for (Term conjunct : Conditions.conjuncts(tally.body())) {
+        for (Term conjunct : CountConditions.conjuncts(tally.body())) {
             if (conjunct instanceof Apply equation
                     && equation.is(Operator.EQ)
                     && Rewriting.substitute(equation, tally.variable(), voter).equals(Literal.TRUE)) {

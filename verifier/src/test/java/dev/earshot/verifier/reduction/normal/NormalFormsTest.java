@@ -117,7 +117,7 @@ class NormalFormsTest {
     void a_count_keeps_its_value_unless_its_outer_condition_is_lost() {
         assertExact(
                 random -> count(Q, conjunction(random)),
-                it -> Rewriting.rewrite(it, Conditions::normalised),
+                it -> Rewriting.rewrite(it, CountConditions::normalised),
                 part -> part instanceof Apply test && test.is(Operator.ITE) && test.argument(1) instanceof Bind
                         ? test.argument(1)
                         : part);
@@ -151,7 +151,7 @@ class NormalFormsTest {
                                         apply(DECIDED, Q)))),
                 it -> and(Cone.parts(it)),
                 part -> part instanceof Bind some && some.is(Binder.EXISTS)
-                        ? and(Conditions.conjuncts(some.body()).stream()
+                        ? and(CountConditions.conjuncts(some.body()).stream()
                                 .map(it -> exists(some.variables(), it))
                                 .toList())
                         : part);
@@ -162,7 +162,7 @@ class NormalFormsTest {
         Term one = count(Q, and(apply(HO, P, Q), eq(apply(X, Q), apply(X, P)), apply(FLAG, P)));
         Term other = count(Q, and(apply(FLAG, P), eq(apply(X, P), apply(X, Q)), apply(HO, P, Q)));
 
-        assertThat(Conditions.normalised(one)).isSameAs(Conditions.normalised(other));
+        assertThat(CountConditions.normalised(one)).isSameAs(CountConditions.normalised(other));
     }
 
     @Test

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Set;
 
 /** Normalises the conditions of counts, so that counts of the same processes become the same set. */
-public final class Conditions {
-    private Conditions() {}
+public final class CountConditions {
+    private CountConditions() {}
 
     /** An equal term, in which what is the same for all processes stands outside the count, and the rest is sorted. */
     static Term normalised(Term term) {
