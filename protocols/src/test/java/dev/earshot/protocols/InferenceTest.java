@@ -43,7 +43,7 @@ class InferenceTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(strings = {"TwoPhaseCommit", "FloodMin"})
+    @ValueSource(strings = {"TwoPhaseCommit", "FloodMin", "ThreePhaseCommit", "NonBlockingCommit", "FloodSet"})
     void enough_invariants_of_other_families_are_found(String name) {
         enough_invariants_are_found(name);
     }

@@ -10,6 +10,7 @@ import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -134,10 +135,20 @@ final class Clause {
                                     ? Terms.forAll(R, member)
                                     : Landmarks.reached(threshold, Terms.count(R, member)));
         }
+        // the prover splits cases on a count only outside the quantifiers
+        List<Term> outside = disjuncts.stream()
+                .filter(it -> it.free().isEmpty()
+                        && it instanceof Apply
+                        && Rewriting.contains(it, Bind.class::isInstance)
+                        && Rewriting.functions(it).contains(Vocabulary.ALIVE))
+                .toList();
+        disjuncts.removeAll(outside);
         Term body = Terms.or(disjuncts);
-        return Terms.forAll(
-                List.of(Grammar.P, Grammar.Q),
-                body.free().contains(Grammar.P) ? body : Rewriting.substitute(body, Grammar.Q, Grammar.P));
+        return Terms.or(
+                Terms.or(outside),
+                Terms.forAll(
+                        List.of(Grammar.P, Grammar.Q),
+                        body.free().contains(Grammar.P) ? body : Rewriting.substitute(body, Grammar.Q, Grammar.P)));
     }
 
     /** The same for formulas that differ only in the order of operands, or in that of p and q. */

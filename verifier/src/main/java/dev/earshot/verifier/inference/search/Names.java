@@ -39,14 +39,15 @@ final class Names {
     private Names() {}
 
     static String of(Term clause, StateParts parts) {
-        Term body = clause;
+        List<Term> cases = new ArrayList<>(Clause.operands(clause, Operator.OR));
         List<Var> scope = new ArrayList<>();
-        if (clause instanceof Bind all
+        if (cases.get(cases.size() - 1) instanceof Bind all
                 && all.is(Binder.FOR_ALL)
                 && all.variables().stream().allMatch(it -> it.sort() == Sort.PID)) {
-            body = all.body();
+            cases.set(cases.size() - 1, all.body());
             scope.addAll(all.variables());
         }
+        Term body = Terms.or(cases);
         List<Term> disjuncts = new ArrayList<>(Clause.operands(body, Operator.OR));
         // that a part exists goes without saying where it is read
         Clause.operands(parts.guard(body), Operator.AND).forEach(guard -> disjuncts.remove(Terms.not(guard)));
