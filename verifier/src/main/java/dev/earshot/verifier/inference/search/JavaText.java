@@ -52,6 +52,7 @@ final class JavaText {
     private boolean hasFailed;
     private boolean lacksProcess;
     private int nodes;
+    private int arguments;
 
     private JavaText(StateParts parts, List<Var> scope) {
         this.parts = parts;
@@ -138,8 +139,26 @@ final class JavaText {
             return failure();
         }
         return new Text(
-                apply.arguments().stream().map(each -> text(each).at(operands)).collect(Collectors.joining(operator)),
+                apply.arguments().stream()
+                        .map(each -> (mayOverflow(each) ? "(long) " : "")
+                                + text(each).at(operands))
+                        .collect(Collectors.joining(operator)),
                 level);
+    }
+
+    /** An inferred claim is proved without overflow, so its Java must not compute with a field as an int. */
+    private boolean mayOverflow(Term operand) {
+        return arguments == 0
+                && parts.of(operand).isPresent()
+                && (typeOf(operand) == int.class || typeOf(operand) == Integer.class);
+    }
+
+    /** A key or an index keeps its type. */
+    private String argument(Term term) {
+        arguments++;
+        String java = text(term).java();
+        arguments--;
+        return java;
     }
 
     private Text negation(Term term) {
@@ -256,9 +275,7 @@ final class JavaText {
         if (part.isPresent()) {
             String java = path(part.get(), apply.argument(0));
             return new Text(
-                    apply.arity() == 1
-                            ? java
-                            : java.replace("#", text(apply.argument(1)).java()),
+                    apply.arity() == 1 ? java : java.replace("#", argument(apply.argument(1))),
                     java.endsWith(" != null") ? Level.COMPARISON : Level.ATOM);
         }
         if (apply.is(Function.N) || apply.is(Vocabulary.PHASE)) {
@@ -275,9 +292,9 @@ final class JavaText {
             Term number = apply.argument(0);
             return atom((apply.is(Function.IN_TURN) ? "p.inTurn(" : "p.rotating(")
                     + (typeOf(number) == long.class ? "(int) " : "")
-                    + text(number).java() + ")");
+                    + argument(number) + ")");
         }
-        return function.role() == Role.PARAMETER && apply.arity() == 0
+        return function.role() == Role.PARAMETER && apply.arity() == 0 && parts.isVisible(Vocabulary.fieldOf(function))
                 ? atom("p." + Vocabulary.fieldOf(function))
                 : failure();
     }

@@ -72,7 +72,7 @@ public final class StateParts {
                         && layout.functions().stream().map(tense::of).noneMatch(system::speaksOf)) {
                     continue;
                 }
-                Place place = new Place(tense, List.of(OWNER), Literal.TRUE);
+                Place place = new Place(tense, List.of(OWNER), Literal.TRUE, false);
                 if (field.getDeclaringClass() == DecidingProcess.class && layout instanceof Layout.Maybe decision) {
                     Term decided = add(decision.present(), "@.decided()", boolean.class, place);
                     walk(decision.content(), "@.decision()", place.where(decided));
@@ -83,13 +83,18 @@ public final class StateParts {
         }
     }
 
-    private record Place(Tense tense, List<Var> arguments, Term guard) {
+    /** A place is raw behind a cast to a generic class, where Java forgets the type arguments. */
+    private record Place(Tense tense, List<Var> arguments, Term guard, boolean isRaw) {
+        Place castTo(Class<?> type) {
+            return new Place(tense, arguments, guard, isRaw || type.getTypeParameters().length > 0);
+        }
+
         Place where(Term condition) {
-            return new Place(tense, arguments, Terms.and(guard, condition));
+            return new Place(tense, arguments, Terms.and(guard, condition), isRaw);
         }
 
         Place keyed(Sort key) {
-            return new Place(tense, List.of(OWNER, Var.fresh("k", key)), guard);
+            return new Place(tense, List.of(OWNER, Var.fresh("k", key)), guard, isRaw);
         }
     }
 
@@ -134,6 +139,18 @@ public final class StateParts {
         return Terms.and(guards);
     }
 
+    /** Whether a claim can read the field of the process that has this name. */
+    boolean isVisible(String name) {
+        for (Class<?> c = type; c != null; c = c.getSuperclass()) {
+            for (Field field : c.getDeclaredFields()) {
+                if (field.getName().equals(name)) {
+                    return isVisible(field);
+                }
+            }
+        }
+        return false;
+    }
+
     private boolean isVisible(Field field) {
         Class<?> owner = field.getDeclaringClass();
         int modifiers = field.getModifiers();
@@ -148,15 +165,24 @@ public final class StateParts {
         return Terms.apply(function, List.<Term>copyOf(place.arguments()));
     }
 
+    private String typed(String path, Class<?> declared, Place place) {
+        String cast = "((" + name(declared) + ") ";
+        return place.isRaw() && !declared.isPrimitive() && !path.startsWith(cast) ? cast + path + ")" : path;
+    }
+
     private void walk(Layout layout, String path, Place place) {
         if (layout instanceof Layout.Plain plain) {
-            add(plain.function(), path, plain.type(), place);
+            add(
+                    plain.function(),
+                    plain.function().result() instanceof Sort.Values ? path : typed(path, plain.type(), place),
+                    plain.type(),
+                    place);
         } else if (layout instanceof Layout.Maybe maybe) {
             Term present =
                     add(maybe.present(), path + (maybe.optional() ? ".isPresent()" : " != null"), boolean.class, place);
             walk(maybe.content(), maybe.optional() ? path + ".get()" : path, place.where(present));
         } else if (layout instanceof Layout.Product product) {
-            product(product, path, place);
+            product(product, typed(path, product.type(), place), place);
         } else if (layout instanceof Layout.Choice choice) {
             Term kind = add(choice.kind(), path, Object.class, place);
             for (Layout.Case each : choice.cases()) {
@@ -166,7 +192,7 @@ public final class StateParts {
                 walk(
                         each.layout(),
                         "((" + name(each.type()) + ") " + path + ")",
-                        place.where(Terms.eq(kind, constant)));
+                        place.where(Terms.eq(kind, constant)).castTo(each.type()));
             }
         } else if (place.arguments().size() == 1) {
             collection(layout, path, place);
