@@ -5,13 +5,6 @@ import org.jspecify.annotations.NullMarked;
 /**
  * The voting argument that LastVoting, Paxos and their variants share, as invariants.
  *
- * <pre>{@code
- * Ballots.claim(spec,
- *         p -> p.x, p -> p.ts,         // the last vote, and its ballot
- *         p -> p.commit, p -> p.vote,  // whether p proposes, and what
- *         (p, k) -> 2 * k > p.n());    // a write quorum
- * }</pre>
- *
  * <p>They are proved like any others, so a wrong argument here can lose a proof, but cannot give one.
  */
 @NullMarked
@@ -26,7 +19,7 @@ public final class Ballots {
      * @param ballot the phase of that vote plus one, or 0 before the first vote
      * @param proposes whether a process has chosen a value to put to the vote
      * @param proposal that value; read only while the process proposes
-     * @param quorum whether that many votes of one ballot suffice for a decision
+     * @param quorum whether that many votes of one ballot suffice for a decision, as in {@code (p, k) -> 2 * k > p.n()}
      */
     public static <P extends RoundProcess<?, V>, V> void claim(
             Spec<P> spec,
