@@ -63,7 +63,7 @@ class FailureTextTest {
 
     @Test
     void a_counterexample_to_induction_has_the_smallest_numbers() throws IOException {
-        assertThat(verified("spec.property(\"same\", g -> g.forAll(p -> g.forAll(q -> p.x == q.x)));", ""))
+        assertThat(verified("spec.property(\"same\", g -> g.forAll(p -> g.forAll(q -> p.x == q.x)));", " --no-infer"))
                 .containsPattern("phase 0 \\| (x=0 .*x=1|x=1 .*x=0)");
     }
 
