@@ -13,11 +13,6 @@ import org.jspecify.annotations.NullMarked;
 /** Shows by intervals that a condition holds throughout every run that the explorer covers. */
 @NullMarked
 final class Certainty {
-    /**
-     * A number without bounds counts as one of this size. If it is larger and wraps around, it is still any number, so
-     * its {@link Magnitude} stays right.
-     */
-    private static final double MODERATE = 1 << 16;
 
     private final Magnitudes magnitudes;
     private final long phases;
@@ -64,23 +59,9 @@ final class Certainty {
     }
 
     private boolean isAtMost(Term left, Term right, int slack) {
-        return bounded(left).stream()
-                .allMatch(lower ->
-                        bounded(right).stream().allMatch(upper -> greatest(lower.plus(upper.negated())) + slack <= 0));
-    }
-
-    private List<Magnitude> bounded(Term number) {
-        if (number instanceof Apply sum && sum.is(Operator.ADD)) {
-            return sum.arguments().stream()
-                    .map(this::bounded)
-                    .reduce(Magnitudes::sums)
-                    .orElseThrow();
-        }
+        List<Magnitude> differences = magnitudes.of(left, right);
         // a field that is never assigned has no form, and everything would hold of it
-        List<Magnitude> forms = magnitudes.of(number).isEmpty() ? List.of(Magnitude.ANY) : magnitudes.of(number);
-        return forms.stream()
-                .map(form -> form.equals(Magnitude.ANY) ? Magnitude.between(-MODERATE, MODERATE) : form)
-                .toList();
+        return !differences.isEmpty() && differences.stream().allMatch(it -> greatest(it) + slack <= 0);
     }
 
     private double greatest(Magnitude form) {

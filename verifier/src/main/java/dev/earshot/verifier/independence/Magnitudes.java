@@ -218,7 +218,7 @@ final class Magnitudes {
         return sums(of(minuend), of(subtrahend).stream().map(Magnitude::negated).toList());
     }
 
-    static List<Magnitude> sums(List<Magnitude> left, List<Magnitude> right) {
+    private static List<Magnitude> sums(List<Magnitude> left, List<Magnitude> right) {
         return merged(left.stream().flatMap(one -> right.stream().map(one::plus)));
     }
 

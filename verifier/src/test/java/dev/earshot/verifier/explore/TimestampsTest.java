@@ -191,6 +191,12 @@ class TimestampsTest {
                         "{}",
                         "new HashSet<Long>().add(in.isEmpty() ? null : in.any()) && phase() == 1",
                         "16 is read only on"),
+                List.of(
+                        "int t = 1",
+                        "t",
+                        "if (t < Integer.MAX_VALUE) t = 2 * t + 1",
+                        "t + 1 < t && phase() == 100",
+                        "16 is read only on"),
                 List.of("int t", "t", "t++", "phase() == 3", "17 may raise t without a bound"),
                 List.of("int t", "t", "t = phase()", "t % 2 == 0", "16 divides a timestamp"),
                 List.of("int t", "t", "t = flag ? phase() : t + 1", "in.isEmpty() || !flag", "17 stores"),
