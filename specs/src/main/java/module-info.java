@@ -33,6 +33,7 @@ open module dev.earshot.specs {
             dev.earshot.verifier;
     exports dev.earshot.specs.types to
             dev.earshot.cli,
+            dev.earshot.log,
             dev.earshot.runtime,
             dev.earshot.verifier;
     exports dev.earshot.specs.values to

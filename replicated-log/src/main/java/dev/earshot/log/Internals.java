@@ -1,6 +1,8 @@
 package dev.earshot.log;
 
 import dev.earshot.log.slot.SlotObserver;
+import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.specs.api.Internal;
 import io.netty.channel.EventLoop;
 import java.util.function.Function;
@@ -18,6 +20,19 @@ public final class Internals {
     public static LogHost.Builder observe(LogHost.Builder builder, Function<String, SlotObserver> observerOfMember) {
         builder.observers = observerOfMember;
         return builder;
+    }
+
+    /** Has the members use this protocol, with its fast paths. */
+    public static void decideBy(LogHost.Builder builder, SlotProtocol protocol) {
+        builder.protocol = protocol;
+    }
+
+    /** Whether the member has stored anything in its folder. */
+    public static boolean hasStore(GroupConfig group, String member) {
+        return group.journal()
+                .map(all -> all.resolve(member + "-log").toFile().listFiles(file -> file.isFile() && file.length() > 0))
+                .filter(files -> files.length > 0)
+                .isPresent();
     }
 
     /** The thread of a host. It takes NIO channels, unless the host is of a local group. */

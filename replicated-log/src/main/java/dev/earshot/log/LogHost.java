@@ -117,7 +117,10 @@ public final class LogHost implements AutoCloseable {
         private double drift = 0.01;
         private long snapshotBytes = 64 << 20;
         private long pendingBytes = 64 << 20;
-        private @Nullable SlotProtocol protocol;
+
+        @Nullable
+        SlotProtocol protocol;
+
         private @Nullable Path directory;
         private boolean isInMemory;
         private @Nullable MeterRegistry registry;

@@ -21,7 +21,7 @@ final class Promise {
 
     /** Promises are not stored, so after a restart the member follows nobody until any of them is over. */
     void restarted() {
-        isGiven = host.protocol.decidesByMajority();
+        isGiven = true;
         until = host.now() + host.settings.promise();
     }
 

@@ -4,7 +4,6 @@ import dev.earshot.log.data.Batch;
 import dev.earshot.log.message.Message;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
-import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.RoundProcess;
 import java.util.ArrayList;
@@ -62,6 +61,9 @@ public final class Slot {
     /** Whether it has sent the messages of the current round. */
     private boolean entered;
 
+    /** The round at whose start the state was last stored. */
+    private int stored = -1;
+
     private boolean mustStore;
     private long ticket;
     private @Nullable Batch offer;
@@ -73,12 +75,7 @@ public final class Slot {
         this.place = place;
         this.effects = effects;
         this.observer = observer;
-        process = protocol.protocol()
-                .host(
-                        place.n(),
-                        Pid.of(place.self()),
-                        ProcessHost.Coordinators.rotating(place.n()),
-                        ProcessHost.Coins.none());
+        process = protocol.process(place.n(), place.self());
         inbox = new Mailbox.Incoming<>(place.n());
         outbox = new Outbox.Outgoing<>(place.n());
     }
@@ -93,7 +90,7 @@ public final class Slot {
         for (int to = 1; offer != null && to < place.n(); to++) {
             effects.send(to, new Message.Offer(place.slot(), value), 0, false);
         }
-        run(beforeSync);
+        run(beforeSync && protocol.mayForget(place.n(), value, later));
     }
 
     /** Begins without proposing. A leader skips the first phase, since it may have proposed there before a crash. */
@@ -118,6 +115,7 @@ public final class Slot {
     public void resume(int round, @Nullable Object[] state, Batch later) {
         restore(process, state);
         process.moveTo(round);
+        stored = round;
         offer = protocol.needsOffers() ? later : null;
         phase = Math.floorDiv(round - 1, protocol.rounds());
         decision = (Batch) process.output().orElse(null);
@@ -241,6 +239,7 @@ public final class Slot {
         }
         if (mustStore) {
             mustStore = false;
+            stored = process.round();
             ticket = effects.store(process);
         }
         for (; released < sent.size(); released++) {
@@ -259,7 +258,7 @@ public final class Slot {
         if (outbox.isSilent()) {
             return;
         }
-        mustStore |= !protocol.onlyAnnounces(round);
+        mustStore |= !protocol.onlyAnnounces(round) || !protocol.isImplied(round, stored);
         for (int to = 0; to < place.n(); to++) {
             Object payload = outbox.to(to);
             if (payload != null && to == place.self()) {
@@ -279,7 +278,7 @@ public final class Slot {
         inbox.clear();
         entered = false;
         decision = (Batch) process.output().orElse(null);
-        mustStore |= decision != null && !protocol.mayForget();
+        mustStore |= decision != null && !protocol.isImplied(round, stored);
     }
 
     private <P extends RoundProcess<?, ?>> void restore(ProcessHost<P> host, @Nullable Object[] state) {

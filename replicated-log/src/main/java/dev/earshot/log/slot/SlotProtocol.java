@@ -1,58 +1,125 @@
 package dev.earshot.log.slot;
 
 import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Limits;
 import dev.earshot.log.protocol.SlotPaxos;
 import dev.earshot.runtime.codec.ReferenceCodecs;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.StateFields;
+import dev.earshot.specs.types.Scope;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.TypeVariable;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A protocol that is fit to decide slots, and what the log may assume of it. */
 public final class SlotProtocol {
-    private static final int FIRST_PROPOSAL = 1;
-    private static final int COMMIT = 3;
-
     private final Protocol<?> protocol;
-    private final boolean isOwn;
     private final int rounds;
 
-    private SlotProtocol(Protocol<?> protocol) {
+    /** Makes the input of the first and the later value, unless a value is the input. */
+    private final @Nullable Constructor<?> pair;
+
+    private final int proposal;
+    private final FastPaths paths;
+
+    private SlotProtocol(Protocol<?> protocol, int proposal, FastPaths paths) {
         this.protocol = protocol;
-        this.isOwn = protocol.type() == SlotPaxos.class;
         this.rounds = protocol.rounds().size();
+        this.pair = pair(protocol);
+        this.proposal = proposal;
+        this.paths = paths;
     }
 
-    /** {@link SlotPaxos}. */
+    private static @Nullable Constructor<?> pair(Protocol<?> protocol) {
+        Class<?> input = Scope.of(protocol.type(), Batch.class).input().raw();
+        List<RecordComponent> parts = input.isRecord() ? List.of(input.getRecordComponents()) : List.of();
+        if (parts.size() != 2 || !parts.stream().allMatch(it -> it.getGenericType() instanceof TypeVariable<?>)) {
+            return null;
+        }
+        try {
+            Constructor<?> canonical = input.getDeclaredConstructor(
+                    parts.get(0).getType(), parts.get(1).getType());
+            return canonical.trySetAccessible() ? canonical : null;
+        } catch (NoSuchMethodException e) {
+            throw new LinkageError("a record lacks its canonical constructor", e);
+        }
+    }
+
+    /** {@link SlotPaxos}, for which the build proves the condition of each fast path. */
     public static SlotProtocol standard() {
-        return new SlotProtocol(Protocol.of(SlotPaxos<Batch>::new));
+        return new SlotProtocol(Protocol.of(SlotPaxos<Batch>::new), 1, FastPaths.ALL);
     }
 
     /**
-     * Any consensus protocol over a generic type of values that is safe under all heard-of sets.
+     * Any consensus protocol over a generic type of values that is safe under all heard-of sets, with the fast
+     * paths that need no solver.
      *
      * @throws ProtocolException if it is none, as far as its declarations show
      */
     public static SlotProtocol of(Protocol<?> protocol) {
-        SlotProtocol checked = new SlotProtocol(protocol);
-        if (!checked.isOwn) {
-            checked.require(
-                    ReferenceCodecs.mapsValues(protocol, Batch.class),
-                    "its input and output are not of its type parameter; declare it as LastVoting<V> is");
-            checked.require(
-                    protocol.spec().agreesOnOutput(),
-                    "it does not claim agreement and irrevocability; add Consensus.claim to its claims, and verify it");
-            checked.require(
-                    protocol.spec().synchrony() == Spec.Synchrony.SAFE_ALWAYS && !protocol.isAltered(),
-                    "its safety rests on assumptions about heard-of sets, which the log does not enforce;"
-                            + " take a variant of LastVoting or OneThirdRule");
-            checked.codecs();
+        if (protocol.type() == SlotPaxos.class) {
+            return new SlotProtocol(protocol, 1, FastPaths.ALL);
         }
-        return checked;
+        SlotProtocol checked = new SlotProtocol(protocol, -1, FastPaths.NONE);
+        Scope types = Scope.of(protocol.type(), Batch.class);
+        checked.require(
+                (types.input().raw() == Batch.class || checked.pair != null)
+                        && types.output().raw() == Batch.class,
+                "its input and output are not of its type parameter; declare it as LastVoting<V> is");
+        checked.require(
+                protocol.spec().agreesOnOutput(),
+                "it does not claim agreement and irrevocability; add Consensus.claim to its claims, and verify it");
+        checked.require(
+                protocol.spec().synchrony() == Spec.Synchrony.SAFE_ALWAYS && !protocol.isAltered(),
+                "its safety rests on assumptions about heard-of sets, which the log does not enforce;"
+                        + " take a variant of LastVoting or OneThirdRule");
+        checked.codecs();
+        return IntStream.rangeClosed(3, Limits.MEMBERS)
+                .filter(n -> checked.refuses(n).isEmpty())
+                .mapToObj(checked::tried)
+                .findFirst()
+                .orElse(checked);
+    }
+
+    private SlotProtocol tried(int n) {
+        try {
+            int round = FirstPhase.proposal(this, n);
+            SlotProtocol direct = new SlotProtocol(protocol, round, new FastPaths(round >= 0, false, 0, false));
+            return round >= 0 && FirstPhase.forgets(direct, n, FirstPhase.sample(1), FirstPhase.sample(0))
+                    ? new SlotProtocol(protocol, round, new FastPaths(true, true, 0, false))
+                    : direct;
+        } catch (RuntimeException e) {
+            // code that throws on these inputs gets no fast path; if it throws in a slot, the log says so
+            return this;
+        }
+    }
+
+    /** The same with the fast paths whose conditions the verifier has proved. */
+    public SlotProtocol proved(int unsynced, boolean polls) {
+        return new SlotProtocol(protocol, proposal, new FastPaths(paths.direct(), paths.early(), unsynced, polls));
+    }
+
+    /** The same with no other fast paths than these. */
+    public SlotProtocol within(FastPaths others) {
+        return new SlotProtocol(protocol, proposal, paths.and(others));
+    }
+
+    public FastPaths paths() {
+        return paths;
+    }
+
+    /** The round whose messages may leave before a sync, or -1. */
+    public int earlyRound() {
+        return paths.early() ? proposal : -1;
     }
 
     private void require(boolean holds, String otherwise) {
@@ -77,17 +144,27 @@ public final class SlotProtocol {
 
     /** Whether each decision is known to involve a majority. Reads that write nothing rest on that. */
     public boolean decidesByMajority() {
-        return isOwn;
+        return paths.polls();
     }
 
     /** Whether all processes must be offered the leader's input for it to be decided. */
     public boolean needsOffers() {
-        return !isOwn;
+        return !paths.direct();
     }
 
-    /** Whether the first proposal and decisions may be forgotten in a crash; see {@link SlotPaxos}. */
-    public boolean mayForget() {
-        return isOwn;
+    /** Whether the leader may forget this proposal in a crash. For {@link SlotPaxos} that holds of all. */
+    boolean mayForget(int n, Batch first, Batch later) {
+        return paths.early() && (protocol.type() == SlotPaxos.class || FirstPhase.forgets(this, n, first, later));
+    }
+
+    /** Whether a step in the round need not be stored, when the state at the start of the other round is. */
+    boolean isImplied(int round, int stored) {
+        int first = round - round % rounds + rounds - paths.unsynced();
+        return round >= first && stored >= first;
+    }
+
+    ProcessHost<?> process(int n, int self) {
+        return protocol.host(n, Pid.of(self), ProcessHost.Coordinators.rotating(n), ProcessHost.Coins.none());
     }
 
     /** The values of the fields of a process. */
@@ -105,16 +182,20 @@ public final class SlotProtocol {
     }
 
     Object input(Batch first, Batch later) {
-        return isOwn ? new SlotPaxos.Input<>(first, later) : first;
+        try {
+            return pair == null ? first : pair.newInstance(first, later);
+        } catch (ReflectiveOperationException e) {
+            throw new ProtocolException(protocol.name() + " does not accept two values as its input: " + e.getCause());
+        }
     }
 
     /** Whether the round is that of a proposal which a majority can decide without the others. */
     public boolean isFirstProposal(int round) {
-        return isOwn && round == FIRST_PROPOSAL;
+        return paths.direct() && round == proposal;
     }
 
     /** Whether the messages of the round only announce a decision, which the stored state already implies. */
     boolean onlyAnnounces(int round) {
-        return isOwn && round % rounds == COMMIT;
+        return round % rounds > rounds - paths.unsynced();
     }
 }

@@ -4,6 +4,7 @@ import dev.earshot.log.data.Batch;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.protocols.consensus.LastVoting;
 import dev.earshot.protocols.consensus.OneThirdRule;
+import dev.earshot.protocols.consensus.Paxos;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public enum Algorithm {
     SLOT_PAXOS(SlotProtocol::standard),
     LAST_VOTING(() -> SlotProtocol.of(Protocol.of(LastVoting<Batch>::new))),
-    ONE_THIRD_RULE(() -> SlotProtocol.of(Protocol.of(OneThirdRule<Batch>::new)));
+    ONE_THIRD_RULE(() -> SlotProtocol.of(Protocol.of(OneThirdRule<Batch>::new))),
+    PAXOS(() -> SlotProtocol.of(Protocol.of(Paxos<Batch>::new)));
 
     @SuppressWarnings("ImmutableEnumChecker")
     private final Supplier<SlotProtocol> maker;
@@ -30,6 +32,11 @@ public enum Algorithm {
             protocol = maker.get();
         }
         return protocol;
+    }
+
+    /** The same with the fast paths that the verifier grants. */
+    public SlotProtocol proved() {
+        return protocol().proved(this == SLOT_PAXOS || this == LAST_VOTING ? 2 : 0, true);
     }
 
     /** Whether so many of n voters can decide. */

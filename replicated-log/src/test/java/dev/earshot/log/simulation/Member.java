@@ -62,8 +62,7 @@ final class Member implements Ports, SlotObserver {
         run(() -> {
             opening = true;
             store = machine.openStore(this);
-            host = new Host(
-                    name(), founders, scenario.settings(), scenario.algorithm().protocol(), store, this, this);
+            host = new Host(name(), founders, scenario.settings(), world.protocol(name()), store, this, this);
         });
         if (scenario.has(Fault.LATE_OPEN) && world.oneIn(3)) {
             world.count(Event.LOG_OPENED_LATE);

@@ -52,7 +52,7 @@ record Scenario(
         boolean brief = seed % FULL != 0;
         Plot plot = brief || random.nextInt(6) > 0 ? Plot.SWARM : Plot.values()[random.nextInt(1, 5)];
         Algorithm algorithm =
-                random.nextInt(brief ? 16 : 6) > 0 ? Algorithm.SLOT_PAXOS : Algorithm.values()[random.nextInt(1, 3)];
+                random.nextInt(brief ? 16 : 6) > 0 ? Algorithm.SLOT_PAXOS : Algorithm.values()[random.nextInt(1, 4)];
         int founders = (int) (brief ? pick(random, 1, 2, 3, 3, 3, 3) : pick(random, 1, 2, 3, 3, 3, 3, 3, 3, 4, 5, 5));
         if (plot != Plot.SWARM) {
             founders = Math.max(founders, algorithm.isQuorum(2, 3) ? 3 : 4);

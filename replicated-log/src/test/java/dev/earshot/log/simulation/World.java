@@ -1,6 +1,7 @@
 package dev.earshot.log.simulation;
 
 import dev.earshot.log.slot.SlotObserver;
+import dev.earshot.log.slot.SlotProtocol;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -120,5 +121,11 @@ final class World {
             run(Math.min(end - time.now(), Scenario.TIMEOUT / 8));
         }
         return true;
+    }
+
+    /** Most members have the proved fast paths. The replay in lock-step knows them for the default protocol alone. */
+    SlotProtocol protocol(String member) {
+        boolean isPlain = observers != null || Math.floorMod(seed / 8 + member.hashCode(), 7) == 0;
+        return isPlain ? scenario.algorithm().protocol() : scenario.algorithm().proved();
     }
 }

@@ -56,12 +56,6 @@ public final class ReferenceCodecs<V> {
                 .toArray(ValueCodec[]::new);
     }
 
-    /** Whether the input and the output of the algorithm are of this class, if its type parameter is. */
-    public static boolean mapsValues(Protocol<?> protocol, Class<?> type) {
-        Scope scope = Scope.of(protocol.type(), type);
-        return scope.input().raw() == type && scope.output().raw() == type;
-    }
-
     /** A message of the round as bytes; its values are added to the list. */
     public byte[] writeMessage(int round, Object message, List<V> into) {
         values = into;
