@@ -103,8 +103,16 @@ class LogExperimentTest {
                 source.replace("LastVoting", "Hasty").replace("x = input;", "x = input; decide(x);"));
 
         Map<String, Double> cells = measured("Mine LastVoting --classpath classes --duration 100ms");
-        Ran hasty =
-                experiment("Hasty --classpath classes --timeout 50ms --loss 0.4 --crash-leader 50ms --duration 100ms");
+        Ran hasty = experiment(
+                "Hasty --classpath classes --timeout 50ms --loss 0.4 --crash-leader 50ms --duration 100ms --allow-refuted");
+        Ran refused = experiment("Hasty --classpath classes");
+
+        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.out())
+                .isEqualTo(
+                        "REFUTED: a run breaks a claim of Hasty, so no log is begun with it; mend it, or give --allow-refuted\n");
+        assertThat(refused.err()).contains("agreement", "p1");
+        assertThat(hasty.err()).contains("warning: Hasty is refuted");
 
         assertThat(cells.get("Mine p50_ms"))
                 .isEqualTo(cells.get("LastVoting p50_ms"))
@@ -113,6 +121,32 @@ class LogExperimentTest {
                 .matches("REFUTED: with Hasty and seed \\d+, members apply different batches in slot \\d+;"
                         + " verify the protocol to see why\n");
         assertThat(hasty.exit()).isEqualTo(1);
+    }
+
+    @Test
+    @Tag("slow")
+    void a_copy_of_the_default_protocol_has_its_figures() throws IOException {
+        Path original = Path.of("../replicated-log/src/main/java/dev/earshot/log/protocol/SlotPaxos.java");
+        Javac.compiled(
+                folder,
+                "dev.you.Copy",
+                Files.readString(original)
+                        .replace("dev.earshot.log.protocol", "dev.you")
+                        .replace("SlotPaxos", "Copy"));
+
+        Map<String, Double> cells = measured("Copy --classpath classes --duration 500ms");
+
+        cells.forEach((cell, value) -> assertThat(cells).containsEntry(cell.replace("SlotPaxos", "Copy"), value));
+    }
+
+    @Test
+    void each_protocol_is_also_compared_with_the_default_on_the_same_paths() {
+        assertThat(experiment("OneThirdRule --delay 5ms --sync 1ms --load sequential --duration 200ms --runs 1")
+                        .out())
+                .contains("with equal paths")
+                .containsPattern("latency p50, ms +SlotPaxos +11\\b.*\n.*\n +SlotPaxos as OneThirdRule +13\\b")
+                .containsPattern(
+                        "\nOneThirdRule +reads without writes\nSlotPaxos as OneThirdRule +reads without writes\n");
     }
 
     @Test

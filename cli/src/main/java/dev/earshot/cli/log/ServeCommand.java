@@ -4,6 +4,7 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Folders;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.Interruption;
+import dev.earshot.cli.log.admission.Admission;
 import dev.earshot.cli.log.kv.KeyValueStore;
 import dev.earshot.cli.log.resp.Access;
 import dev.earshot.cli.log.resp.RespServer;
@@ -12,10 +13,12 @@ import dev.earshot.cli.options.Command;
 import dev.earshot.cli.options.GroupFileOptions;
 import dev.earshot.cli.options.Help;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.log.Internals;
 import dev.earshot.log.LogException;
 import dev.earshot.log.LogHost;
 import dev.earshot.log.Read;
 import dev.earshot.log.ReplicatedLog;
+import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.text.TextFile;
 import java.io.IOException;
@@ -24,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -82,6 +86,9 @@ final class ServeCommand implements Command {
     Path partOf;
 
     @Mixin
+    Admission admission = new Admission();
+
+    @Mixin
     Help help = new Help();
 
     @Override
@@ -89,7 +96,20 @@ final class ServeCommand implements Command {
         GroupConfig group = file.read(console);
         Access access = access(console, options.port(group.indexOf(member)));
         Read reads = options.reads();
-        try (LogHost host = builder(console, group).join(group, member)) {
+        LogHost.Builder builder = builder(console, group);
+        if (group.code().protocol().isPresent()) {
+            Optional<SlotProtocol> admitted = admission.admit(
+                    console,
+                    file.protocol(console, group, group.code().protocol().get()),
+                    Internals.hasStore(group, member));
+            if (admitted.isEmpty()) {
+                return Exit.REFUTED;
+            }
+            console.err()
+                    .println(member + " has the fast paths: " + admitted.get().paths());
+            Internals.decideBy(builder, admitted.get());
+        }
+        try (LogHost host = builder.join(group, member)) {
             KeyValueStore store = new KeyValueStore();
             ReplicatedLog<KeyValueStore> log = host.open(KeyValueStore.LOG, store);
             // a snapshot in progress can keep a second version of every key, and the collector needs room
@@ -123,10 +143,7 @@ final class ServeCommand implements Command {
     private LogHost.Builder builder(Console console, GroupConfig group) {
         LogHost.Builder builder = LogHost.builder()
                 .notices(line -> console.err().println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line));
-        if (group.code().protocol().isPresent()) {
-            builder.protocol(
-                    file.protocol(console, group, group.code().protocol().get()));
-        }
+
         if (group.journal().isEmpty()) {
             builder.inMemory();
         }

@@ -3,7 +3,9 @@ package dev.earshot.cli.log.experiment;
 import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.console.ProgressBar;
+import dev.earshot.cli.console.Table;
 import dev.earshot.cli.console.Words;
+import dev.earshot.cli.log.admission.Admission;
 import dev.earshot.cli.options.ClassPath;
 import dev.earshot.cli.options.ClassPathOption;
 import dev.earshot.cli.options.Command;
@@ -14,6 +16,7 @@ import dev.earshot.cli.options.Protocols;
 import dev.earshot.cli.options.SettingOptions;
 import dev.earshot.cli.report.Exit;
 import dev.earshot.log.data.Limits;
+import dev.earshot.log.slot.FastPaths;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.experiment.Experiment;
 import dev.earshot.runtime.experiment.Key;
@@ -28,6 +31,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -122,13 +126,26 @@ public final class LogExperimentCommand implements Command {
     @Nullable
     Path csv;
 
+    @Mixin
+    Admission admission = new Admission();
+
     @Override
-    public Exit run(Console console) {
+    public Exit run(Console console) throws InterruptedException {
         checkOptions(console);
         ClassPath classes = classPath.get(console);
         Map<String, SlotProtocol> protocols = protocols(classes);
         Conditions conditions = conditions(console, classes);
-        Results results = new Results();
+        Map<String, String> likes = new LinkedHashMap<>();
+        for (String name : protocols.keySet().stream().skip(1).toList()) {
+            Optional<SlotProtocol> admitted = admission.admit(
+                    console, Objects.requireNonNull(protocols.get(name)).protocol(), false);
+            if (admitted.isEmpty()) {
+                return Exit.REFUTED;
+            }
+            protocols.put(name, admitted.get());
+            likes.put(name, like(name, admitted.get().paths(), protocols));
+        }
+        Results results = new Results(likes);
         Optional<String> refuted = measure(console, conditions, protocols, results);
         if (refuted.isPresent()) {
             console.out().println("REFUTED: " + refuted.get() + "; verify the protocol to see why");
@@ -138,6 +155,10 @@ public final class LogExperimentCommand implements Command {
                 .println(Words.count(n, "member") + ", delay " + delay + ", loss " + loss + ", sync " + sync + ", load "
                         + load + "; " + Words.count(runs, "run") + " from seed " + seed + "\n");
         console.out().print(results.table());
+        List<List<String>> paths = new ArrayList<>(List.of(List.of("protocol", "fast paths")));
+        protocols.forEach(
+                (name, protocol) -> paths.add(List.of(name, protocol.paths().toString())));
+        console.out().print("\n" + Table.of(paths));
         if (csv != null) {
             try {
                 Files.writeString(console.resolve(csv), results.csv());
@@ -146,6 +167,20 @@ public final class LogExperimentCommand implements Command {
             }
         }
         return Exit.HOLDS;
+    }
+
+    /** The name of the row of the default protocol with just these fast paths, which is added if it is missing. */
+    private static String like(String name, FastPaths paths, Map<String, SlotProtocol> protocols) {
+        SlotProtocol like = SlotProtocol.standard().within(paths);
+        String row = protocols.entrySet().stream()
+                .filter(it ->
+                        it.getValue().protocol().type().equals(like.protocol().type())
+                                && it.getValue().paths().equals(paths))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(like.protocol().name() + " as " + name);
+        protocols.putIfAbsent(row, like);
+        return row;
     }
 
     /** Adds all runs to the results, or tells of the first in which members disagree. */

@@ -25,6 +25,13 @@ final class Results {
 
     private final Map<String, List<Row>> runs = new LinkedHashMap<>();
 
+    /** For each other protocol, the row of the baseline that has the same fast paths. */
+    private final Map<String, String> likes;
+
+    Results(Map<String, String> likes) {
+        this.likes = likes;
+    }
+
     void add(String protocol, long seed, Map<Metric, Double> measured, Latencies latencies) {
         runs.computeIfAbsent(protocol, none -> new ArrayList<>()).add(new Row(seed, measured, latencies));
     }
@@ -38,8 +45,8 @@ final class Results {
 
     /** Throughput and latencies are over all commands of all runs; the other figures are medians of the runs. */
     String table() {
-        List<List<String>> rows =
-                new ArrayList<>(List.of(List.of("", "protocol", "estimate", "95 % interval", "ratio")));
+        List<List<String>> rows = new ArrayList<>(
+                List.of(List.of("", "protocol", "estimate", "95 % interval", "ratio", "with equal paths")));
         List<Pool> pools = runs.values().stream().map(Results::pool).toList();
         addRows(
                 rows,
@@ -77,15 +84,21 @@ final class Results {
         List<String> protocols = List.copyOf(runs.keySet());
         for (int i = 0; i < figures.size(); i++) {
             Interval it = figures.get(i).value();
+            int like = protocols.indexOf(likes.getOrDefault(protocols.get(i), ""));
             rows.add(List.of(
                     i == 0 ? label : "",
                     protocols.get(i),
                     figures.get(i).text(),
                     it.low() >= 0 ? number(it.low(), SHOWN_DIGITS) + " to " + number(it.high(), SHOWN_DIGITS) : "-",
-                    i > 0 && baseline > 0 && Double.isFinite(baseline)
-                            ? number(it.estimate() / baseline, SHOWN_DIGITS - 1)
-                            : ""));
+                    i > 0 ? ratio(it.estimate(), baseline) : "",
+                    like < 0
+                            ? ""
+                            : ratio(it.estimate(), figures.get(like).value().estimate())));
         }
+    }
+
+    private static String ratio(double value, double baseline) {
+        return baseline > 0 && Double.isFinite(baseline) ? number(value / baseline, SHOWN_DIGITS - 1) : "";
     }
 
     private static Pool pool(List<Row> rows) {
