@@ -1,6 +1,7 @@
 package dev.earshot.log.message;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What one member sends to another in one step. A frame without packets is a heartbeat, which serves all logs.
@@ -8,5 +9,16 @@ import java.util.List;
  * @param disk the number of the sender's store
  * @param boot a random number that differs with each start of the sender
  * @param hears whether the sender hears the addressee, and its own disk makes progress
+ * @param stamp missing if the sender has no folder, or speaks wire 1
  */
-public record Frame(long disk, long boot, boolean hears, List<Packet> packets) {}
+public record Frame(
+        long disk,
+        long boot,
+        boolean hears,
+        List<Packet> packets,
+        @Nullable Stamp stamp) {
+    /** A frame without a stamp. */
+    public Frame(long disk, long boot, boolean hears, List<Packet> packets) {
+        this(disk, boot, hears, packets, null);
+    }
+}

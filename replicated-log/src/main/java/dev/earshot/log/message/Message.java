@@ -56,7 +56,7 @@ public sealed interface Message {
     /** What the protocol has decided in a slot. */
     record Decided(long slot, Batch value) implements Message {}
 
-    /** Asks for the bytes of the snapshot of a slot from this offset on. */
+    /** Asks for the bytes of the snapshot of a slot from this offset on. At offset 0, any later snapshot will do. */
     record FetchPiece(long slot, long offset) implements Message {}
 
     /** Bytes of the snapshot of a slot, which has this size and CRC-32C. */

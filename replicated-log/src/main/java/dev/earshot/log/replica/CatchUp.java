@@ -1,6 +1,7 @@
 package dev.earshot.log.replica;
 
 import dev.earshot.log.message.Message;
+import dev.earshot.log.store.Advice;
 import dev.earshot.log.store.Store;
 import java.io.IOException;
 import java.util.List;
@@ -36,6 +37,9 @@ final class CatchUp {
     private @Nullable Peer asked;
     private long askedAt;
     private int unanswered;
+
+    /** The slot of the snapshot that was asked for in the place of a lost one. */
+    private long wanted;
 
     /** The slot that was the last one applied when the member was found to be behind, and since when. */
     private long behindAt = Peer.UNKNOWN;
@@ -101,17 +105,18 @@ final class CatchUp {
     }
 
     private boolean isAhead(Peer peer) {
-        return peer.commit > state.slot && peer.isUp();
+        return peer.commit > state.slot && peer.commit >= snapshots.lost && peer.isUp();
     }
 
     private void ask(Peer source) {
+        wanted = source == asked ? Math.min(wanted, source.commit) : source.commit;
         asked = source;
         askedAt = host.now();
         if (download != null && download.first.slot() <= state.slot) {
             discard();
         }
         if (download == null) {
-            peers.send(source, new Message.Fetch());
+            peers.send(source, snapshots.lost < 0 ? new Message.Fetch() : new Message.FetchPiece(wanted, 0));
         } else if (download.received < download.first.size()) {
             peers.send(source, new Message.FetchPiece(download.first.slot(), download.received));
         } else {
@@ -127,7 +132,7 @@ final class CatchUp {
     }
 
     void piece(Peer from, Message.Piece piece) {
-        if (from != asked || piece.slot() <= state.slot) {
+        if (from != asked || piece.slot() <= state.slot || !fitsVotes(from, piece)) {
             return;
         }
         if (piece.offset() == 0 && (download == null || !download.isOf(piece))) {
@@ -147,6 +152,19 @@ final class CatchUp {
         download.received += piece.bytes().length;
         unanswered = 0;
         ask(from);
+    }
+
+    /** What replaces a lost snapshot must reach the stored votes, and be of the group in which they were cast. */
+    private boolean fitsVotes(Peer from, Message.Piece piece) {
+        if (snapshots.lost < 0 || piece.offset() > 0) {
+            return true;
+        }
+        boolean isSeated = state.isSeatedIn(piece.bytes(), host.disk);
+        if (!isSeated && piece.slot() >= wanted) {
+            throw new Halt("the snapshot is damaged, and this folder has no seat in the log of " + from.name() + "; "
+                    + Advice.REPLACE);
+        }
+        return isSeated && piece.slot() >= snapshots.lost;
     }
 
     private void install(Download whole) {

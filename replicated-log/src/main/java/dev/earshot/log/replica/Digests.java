@@ -2,6 +2,7 @@ package dev.earshot.log.replica;
 
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Message;
+import dev.earshot.log.store.Advice;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,8 +85,8 @@ final class Digests {
         String fact = "after slot " + mine.slot() + " the state of " + host.name + " differs from that of "
                 + String.join(" and ", differing);
         if (era.voters().size() - differing.size() < era.majority()) {
-            throw new Halt(
-                    fact + "; make the state machine deterministic, then start this member with an empty folder");
+            throw new Halt(fact + "; make the state machine deterministic, or see whether a folder was rolled back; "
+                    + Advice.REPLACE);
         }
         if (!hasWarned) {
             hasWarned = true;

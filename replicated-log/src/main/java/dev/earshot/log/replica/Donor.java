@@ -5,7 +5,6 @@ import dev.earshot.log.data.Limits;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.store.Store;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,22 +22,22 @@ final class Donor {
     }
 
     private final Host host;
-    private final String log;
+
     private final Peers peers;
     private final Tail tail;
     private final Snapshots snapshots;
     private final Map<Peer, Transfer> transfers = new LinkedHashMap<>();
 
-    /** Those who wait for a snapshot to be taken, with the slot of the one that was too old for them. */
+    /** Those who wait for a snapshot to be taken, with the least slot that it must have. */
     private final Map<Peer, Long> waiting = new LinkedHashMap<>();
 
     /** Known until the member starts from a snapshot. */
     @Nullable
     Config genesis;
 
-    Donor(Host host, String log, Peers peers, Tail tail, Snapshots snapshots) {
+    Donor(Host host, Peers peers, Tail tail, Snapshots snapshots) {
         this.host = host;
-        this.log = log;
+
         this.peers = peers;
         this.tail = tail;
         this.snapshots = snapshots;
@@ -50,12 +49,7 @@ final class Donor {
         if (after < 0 && genesis != null && tail.first() == 1) {
             peers.send(by, new Message.Genesis(genesis));
         } else if (after + 1 < tail.first()) {
-            if (snapshots.slot > after && snapshots.slot + 1 >= tail.first()) {
-                begin(by);
-            } else {
-                waiting.putIfAbsent(by, snapshots.slot);
-                snapshots.take();
-            }
+            begin(by, Math.max(after + 1, tail.first() - 1));
             return;
         }
         tail.after(after, decided -> peers.send(by, decided));
@@ -64,9 +58,11 @@ final class Donor {
 
     void fetchPiece(Peer by, long after, Message.FetchPiece asked) {
         Transfer transfer = transfers.get(by);
-        if (transfer != null
+        if (asked.offset() == 0) {
+            begin(by, asked.slot());
+        } else if (transfer != null
                 && transfer.snapshot.slot() == asked.slot()
-                && asked.offset() >= 0
+                && asked.offset() > 0
                 && asked.offset() < transfer.snapshot.size()) {
             send(by, transfer, asked.offset());
         } else {
@@ -78,18 +74,20 @@ final class Donor {
     void step() {
         if (!waiting.isEmpty()) {
             for (Peer peer : List.copyOf(waiting.keySet())) {
-                if (waiting.getOrDefault(peer, Long.MAX_VALUE) < snapshots.slot) {
-                    begin(peer);
+                if (waiting.getOrDefault(peer, Long.MAX_VALUE) <= snapshots.slot) {
+                    begin(peer, snapshots.slot);
                 }
             }
         }
     }
 
-    private void begin(Peer to) {
+    private void begin(Peer to, long least) {
         end(to);
-        waiting.remove(to);
-        Store.Snapshot snapshot = host.store.snapshot(log);
-        if (snapshot != null) {
+        Store.Snapshot snapshot = snapshots.open(least);
+        if (snapshot == null) {
+            waiting.putIfAbsent(to, Math.min(least, snapshots.slot + 1));
+        } else {
+            waiting.remove(to);
             Transfer transfer = new Transfer(snapshot);
             transfers.put(to, transfer);
             send(to, transfer, 0);
@@ -103,7 +101,9 @@ final class Donor {
             byte[] bytes = snapshot.read(offset, (int) Math.min(Limits.PIECE, snapshot.size() - offset));
             peers.send(to, new Message.Piece(snapshot.slot(), snapshot.size(), snapshot.checksum(), offset, bytes));
         } catch (IOException e) {
-            throw new UncheckedIOException("the snapshot of the log " + log + " cannot be read: " + e.getMessage(), e);
+            end(to);
+            waiting.put(to, snapshots.slot);
+            snapshots.unreadable();
         }
     }
 

@@ -59,6 +59,13 @@ final class Founding {
         witnesses().forEach(witness -> peers.send(witness, blank));
     }
 
+    /** The other founders that send no heartbeats. */
+    List<String> unheard() {
+        return host.founders.keySet().stream()
+                .filter(name -> !name.equals(host.name) && !host.heard().contains(name))
+                .toList();
+    }
+
     /** The members that are no founders, are heard, and may have the log. */
     private List<Peer> witnesses() {
         return host.heard().stream()

@@ -7,6 +7,8 @@ import dev.earshot.log.message.Packet;
 import dev.earshot.log.ports.Application;
 import dev.earshot.log.ports.Ports;
 import dev.earshot.log.ports.Settings;
+import dev.earshot.log.repair.RollbackGuard;
+import dev.earshot.log.repair.ScrubSchedule;
 import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.Entry;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -62,6 +65,8 @@ public final class Host {
     private final List<Replica> waitingForDisk = new ArrayList<>();
     private final Consumer<Replica> scheduler = this::schedule;
 
+    private final RollbackGuard guard;
+    private final ScrubSchedule scrubs;
     private long now;
     private long nextTick;
     private boolean lingers;
@@ -95,6 +100,8 @@ public final class Host {
         codecs = protocol.codecs();
         takeover = Batch.takeover(name);
         disk = store.disk();
+        guard = new RollbackGuard(store.upkeep(), this::reconnected);
+        scrubs = new ScrubSchedule(store.upkeep(), ports);
         boot = ports.random() | 1;
         now = ports.now();
         nextTick = now;
@@ -119,6 +126,9 @@ public final class Host {
         Replica replica = new Replica(this, log, application);
         replicas.put(log, replica);
         replica.recover();
+        if (!awaited().isEmpty()) {
+            inform(log, replica.diagnosis());
+        }
         return replica;
     }
 
@@ -141,7 +151,7 @@ public final class Host {
 
     /** Takes a frame of another member. */
     public void receive(String from, Frame frame) {
-        if (from.equals(name)) {
+        if (from.equals(name) || !guard.admits(from, frame)) {
             return;
         }
         readClock();
@@ -151,8 +161,12 @@ public final class Host {
         contact.disk = frame.disk();
         contact.boot = frame.boot();
         contact.heardAt = now;
-        if (restarted || contact.reachable != frame.hears()) {
-            changed(contact, frame.hears());
+        boolean reachable = frame.hears() && !guard.isHeld();
+        if (restarted || contact.reachable != reachable) {
+            changed(contact, reachable);
+        }
+        if (guard.isHeld()) {
+            return;
         }
         for (Packet packet : frame.packets()) {
             Replica replica = replicas.get(packet.log());
@@ -170,7 +184,7 @@ public final class Host {
     }
 
     private void changed(Contact contact, boolean reachable) {
-        if (contact.reachable != reachable && contact.seats > 0) {
+        if (contact.reachable != reachable && contact.seats > 0 && !guard.isHeld()) {
             ports.inform(contact.name + (reachable ? " is reachable" : hears(contact) ? DEAF : " is unreachable"));
         }
         contact.reachable = reachable;
@@ -228,6 +242,11 @@ public final class Host {
     private void tick() {
         nextTick = now + settings.retry();
         pacer.tick();
+        scrubs.tick(now);
+        if (guard.isHeld() && !replicas.isEmpty() && awaited().isEmpty()) {
+            guard.release();
+            ports.inform("takes part with its copied folder, since no member has seen a later one");
+        }
         for (Contact contact : contacts) {
             if (contact.reachable && !hears(contact)) {
                 changed(contact, false);
@@ -249,6 +268,15 @@ public final class Host {
         wanted = appended;
     }
 
+    /** The members without whose word a copied folder takes no part. */
+    Set<String> awaited() {
+        Set<String> names = new TreeSet<>();
+        if (guard.isHeld()) {
+            replicas.values().forEach(replica -> names.addAll(guard.awaited(name, replica.voters())));
+        }
+        return names;
+    }
+
     /** The members from which a frame has come within the timeout. */
     List<String> heard() {
         return contacts.stream()
@@ -263,7 +291,7 @@ public final class Host {
 
     private void flush() {
         boolean overdue = lingers && now - lingersUntil >= 0;
-        boolean diskWorks = asked <= synced || now - diskProgressAt <= settings.timeout();
+        boolean diskWorks = !guard.isHeld() && (asked <= synced || now - diskProgressAt <= settings.timeout());
         lingers = false;
         for (Contact contact : contacts) {
             if (!contact.urgent && !(overdue && !contact.pending.isEmpty())) {
@@ -274,12 +302,17 @@ public final class Host {
             for (Peer peer : contact.pending) {
                 packets.add(peer.owner.take(peer));
             }
+            if (guard.isHeld()) {
+                packets.clear();
+            }
             contact.refusals.clear();
             contact.pending.clear();
             contact.urgent = false;
             contact.lingering = 0;
             contact.sentSinceTick = !packets.isEmpty();
-            ports.send(contact.name, new Frame(disk, boot, diskWorks && hears(contact), packets));
+            ports.send(
+                    contact.name,
+                    new Frame(disk, boot, diskWorks && hears(contact), packets, guard.stamp(contact.name)));
         }
     }
 

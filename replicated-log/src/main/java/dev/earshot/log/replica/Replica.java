@@ -10,9 +10,12 @@ import dev.earshot.log.message.Packet;
 import dev.earshot.log.ports.Application;
 import dev.earshot.log.ports.Position;
 import dev.earshot.log.ports.Reading;
+import dev.earshot.log.repair.Diagnosis;
+import dev.earshot.log.repair.Lineage;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
 import dev.earshot.log.store.Entry;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,9 @@ public final class Replica {
 
     private boolean hasWarned;
 
+    /** What the store had at the start, until it is replayed. */
+    private List<Entry> entries = List.of();
+
     Replica(Host host, String log, Application application) {
         this.host = host;
         this.log = log;
@@ -63,7 +69,7 @@ public final class Replica {
         reads = new Reads(host, state, peers, window);
         tail = new Tail(host.tails);
         snapshots = new Snapshots(host, this, state);
-        donor = new Donor(host, log, peers, tail, snapshots);
+        donor = new Donor(host, peers, tail, snapshots);
         catchUp = new CatchUp(host, this, state, peers, snapshots);
         digests = new Digests(host, this, state, peers);
     }
@@ -141,6 +147,25 @@ public final class Replica {
                 stopped);
     }
 
+    /** Why the log does not serve here, and what to do; empty if it does. */
+    public String diagnosis() {
+        if (!host.awaited().isEmpty()) {
+            return Diagnosis.ofCopy(host.name, host.awaited());
+        }
+        if (snapshots.lost >= 0) {
+            return Diagnosis.ofLostSnapshot(host.name, snapshots.lost);
+        }
+        return founding != null
+                ? Diagnosis.ofBlank(host.name, founding.unheard(), catchUp.source() != null)
+                : Diagnosis.of(host.name, position(), host.heard());
+    }
+
+    Collection<String> voters() {
+        return state.isBlank()
+                ? host.founders.keySet()
+                : state.membership.latest().voters().stream().map(Seat::name).toList();
+    }
+
     /** Stops taking part. This host cannot open the log again. */
     public void close() {
         stop("the log " + log + " is closed");
@@ -185,7 +210,15 @@ public final class Replica {
     /** Rebuilds the state from the snapshot and the entries. A replica that fails to do so never takes part. */
     void recover() {
         try {
-            guarded(this::replay);
+            entries = host.store.recover(log);
+            guarded(() -> {
+                snapshots.recover(entries);
+                if (snapshots.lost < 0) {
+                    replay();
+                } else {
+                    contactFounders();
+                }
+            });
         } catch (RuntimeException | Error e) {
             stop("the log " + log + " could not be recovered: " + e.getMessage());
             throw e;
@@ -193,10 +226,9 @@ public final class Replica {
     }
 
     private void replay() {
-        snapshots.restore();
         tail.reset(Math.max(state.slot, 0));
         Map<Long, Entry.Voted> states = new HashMap<>();
-        for (Entry entry : host.store.recover(log)) {
+        for (Entry entry : entries) {
             if (entry instanceof Entry.Founded founded && state.isBlank()) {
                 state.found(founded.lineage(), founded.config());
                 donor.genesis = founded.config();
@@ -207,19 +239,24 @@ public final class Replica {
                 apply(chosen.value());
             }
         }
+        entries = List.of();
         if (state.isBlank()) {
             founding = new Founding(host, log, peers);
             host.inform(
                     log,
                     "has no state here; waits to join it, or for all of " + host.founders.keySet() + " to found it");
-            host.founders.keySet().stream()
-                    .filter(name -> !name.equals(host.name))
-                    .forEach(name -> Peers.setMember(peers.get(name), true));
+            contactFounders();
         } else {
             window.recover(states.values());
             promise.restarted();
             progress.reseat();
         }
+    }
+
+    private void contactFounders() {
+        host.founders.keySet().stream()
+                .filter(name -> !name.equals(host.name))
+                .forEach(name -> Peers.setMember(peers.get(name), true));
     }
 
     private void found(Entry.Founded founded) {
@@ -232,7 +269,11 @@ public final class Replica {
 
     /** Goes on from the snapshot that has been fetched. */
     void restore() {
-        if (snapshots.restore()) {
+        if (snapshots.lost >= 0 && snapshots.restore()) {
+            snapshots.lost = -1;
+            notice("has repaired its snapshot from another member, and kept its votes");
+            replay();
+        } else if (snapshots.restore()) {
             founding = null;
             tail.reset(state.slot);
             window.jumped();
@@ -276,8 +317,7 @@ public final class Replica {
         Peer from = peers.get(contact.name);
         host.wake(this);
         if (packet.lineage() != 0 && state.lineage != 0 && packet.lineage() != state.lineage) {
-            warn(contact.name
-                    + " has another log of this name, which was founded apart; give one of them an empty folder");
+            meetStranger(from, packet.lineage());
             progress.absent(from);
             return false;
         }
@@ -303,6 +343,22 @@ public final class Replica {
         return true;
     }
 
+    private void meetStranger(Peer from, long lineage) {
+        if (Lineage.replaces(lineage, state.lineage)) {
+            halt(
+                    new Halt(
+                            from.name()
+                                    + " is in a new group, which was restored or recovered from this one; this folder cannot join it, and may have writes that it lacks; rename the folder, keep it, and start again"));
+        } else if (Lineage.replaces(state.lineage, lineage)) {
+            warn(from.name() + " is refused, because it has a folder of the group that this one replaces");
+            progress.tell(from);
+        } else {
+            warn(
+                    from.name()
+                            + " has another log of this name, which was founded apart; keep both folders, since each may be the last copy of its log; stop the member whose log is to end, and rename its folder");
+        }
+    }
+
     private void warn(String line) {
         if (!hasWarned) {
             hasWarned = true;
@@ -313,7 +369,7 @@ public final class Replica {
     private void receiveBlank(Peer from, Packet packet, Message message) {
         if (message instanceof Message.Blank blank && founding != null && !founding.heard(from, blank)) {
             warn(from.name() + " was given other founders than " + host.founders + "; give all the same");
-        } else if (message instanceof Message.Genesis genesis && !snapshots.isWriting()) {
+        } else if (message instanceof Message.Genesis genesis && founding != null && !snapshots.isWriting()) {
             found(new Entry.Founded(packet.lineage(), genesis.config()));
         } else if (message instanceof Message.Piece piece) {
             catchUp.piece(from, piece);
@@ -321,7 +377,7 @@ public final class Replica {
     }
 
     private void receiveFromBlank(Peer from, Message message) {
-        if (message instanceof Message.Blank) {
+        if (message instanceof Message.Blank || message instanceof Message.Status) {
             progress.tell(from);
         } else if (message instanceof Message.Fetch) {
             donor.fetch(from, -1);
@@ -383,6 +439,8 @@ public final class Replica {
         try {
             if (founding != null) {
                 stepBlank(founding);
+            } else if (snapshots.lost >= 0) {
+                catchUp.step(false);
             }
             if (!state.isBlank()) {
                 stepFounded();
@@ -457,6 +515,9 @@ public final class Replica {
         // the callback of one that fails may begin another
         reads.tick();
         boolean waits = requests.tick() || !reads.isIdle();
+        if (snapshots.lost >= 0) {
+            peers.broadcast(new Message.Status(false, true));
+        }
         if (state.isBlank() || stopped != null) {
             return true;
         }

@@ -2,11 +2,14 @@ package dev.earshot.log.replica;
 
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.ports.Application;
+import dev.earshot.log.store.Entry;
 import dev.earshot.log.store.Store;
+import dev.earshot.log.store.Upkeep;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Takes and restores the snapshots of one log. They are written on another thread, while the log goes on. */
 final class Snapshots {
@@ -16,6 +19,9 @@ final class Snapshots {
 
     /** The slot of the last snapshot, or -1. */
     long slot = -1;
+
+    /** The slot of a snapshot that was unreadable at the start, until a peer has replaced it; otherwise -1. */
+    long lost = -1;
 
     private long size;
     private long appliedSince;
@@ -45,12 +51,64 @@ final class Snapshots {
         }
     }
 
-    /** Begins a snapshot, unless the last one is of this slot or one is being written. */
+    /** Begins a snapshot, unless the last one is sound and of this slot, or one is being written. */
     void take() {
-        if (!isWriting && state.slot > slot && host.now() - notBefore >= 0) {
+        if (!isWriting && !state.isBlank() && (state.slot > slot || isDamaged()) && host.now() - notBefore >= 0) {
             appliedSince = 0;
             Application.Capture capture = state.capture();
             write(state.slot, host.store.draft(replica.log, state.slot), capture, () -> {});
+        }
+    }
+
+    boolean isDamaged() {
+        Upkeep upkeep = host.store.upkeep();
+        return upkeep != null && upkeep.damagedSnapshot(replica.log) >= 0;
+    }
+
+    /** Whether the last attempt has failed a moment ago. */
+    boolean hasFailed() {
+        return host.now() - notBefore < 0;
+    }
+
+    /** Opens the last snapshot if it is sound and of this slot or a later one. Otherwise it begins one. */
+    Store.@Nullable Snapshot open(long least) {
+        if (slot < least || isDamaged()) {
+            take();
+            return null;
+        }
+        try {
+            return host.store.snapshot(replica.log);
+        } catch (UncheckedIOException e) {
+            unreadable();
+            return null;
+        }
+    }
+
+    /** The last snapshot could not be read, so the store will ask for another. */
+    void unreadable() {
+        Upkeep upkeep = host.store.upkeep();
+        if (upkeep != null && !isDamaged()) {
+            upkeep.condemnSnapshot(replica.log);
+            replica.notice("the snapshot of slot " + slot + " is damaged, and is replaced from memory");
+        }
+    }
+
+    /** Restores the snapshot at a start, or finds it {@link #lost}. No state machine gets a part of a damaged one. */
+    void recover(List<Entry> entries) {
+        Upkeep upkeep = host.store.upkeep();
+        String damage = upkeep == null ? null : upkeep.checkSnapshot(replica.log);
+        if (upkeep != null && damage != null) {
+            lost = upkeep.damagedSnapshot(replica.log);
+        } else if (!restore() && !entries.isEmpty() && entries.stream().noneMatch(Entry.Founded.class::isInstance)) {
+            damage = "the snapshot before slot " + entries.get(0).slot() + " is missing";
+            lost = entries.get(0).slot() - 1;
+        }
+        if (damage != null && host.founders.size() == 1) {
+            String why = "the log " + replica.log + " is damaged: " + damage
+                    + "; keep the folder, and list the other members if there are any, or use earshot log restore";
+            throw new UncheckedIOException(why, new IOException(why));
+        } else if (damage != null) {
+            replica.notice("is damaged: " + damage + "; " + replica.diagnosis());
         }
     }
 
@@ -91,6 +149,8 @@ final class Snapshots {
         host.store.trim(replica.log, slot);
         try (Store.Snapshot stored = host.store.snapshot(replica.log)) {
             size = stored == null ? 0 : stored.size();
+        } catch (UncheckedIOException e) {
+            unreadable();
         }
     }
 

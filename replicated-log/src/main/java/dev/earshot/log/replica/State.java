@@ -12,6 +12,7 @@ import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.WatchedStream;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.MalformedException;
+import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -33,6 +34,7 @@ final class State {
 
     final Membership membership;
     final SessionTable sessions = new SessionTable();
+    private final SlotProtocol protocol;
     private final Application application;
 
     /** Identifies the founding of the log; 0 while none is known. */
@@ -49,6 +51,7 @@ final class State {
 
     State(SlotProtocol protocol, Application application) {
         this.membership = new Membership(protocol);
+        this.protocol = protocol;
         this.application = application;
     }
 
@@ -173,9 +176,20 @@ final class State {
         };
     }
 
-    /** Replaces the state by a snapshot. */
-    void restore(InputStream stream) throws IOException {
-        DataInputStream in = new DataInputStream(stream);
+    /** Whether a store has a seat in the snapshot that begins with these bytes. */
+    boolean isSeatedIn(byte[] beginning, long disk) {
+        State other = new State(protocol, application);
+        try {
+            other.restoreHead(new DataInputStream(new ByteArrayInputStream(beginning)));
+        } catch (IOException | MalformedException e) {
+            return false;
+        }
+        return other.membership.eras().stream()
+                .flatMap(era -> era.config().seats().stream())
+                .anyMatch(seat -> seat.disk() == disk);
+    }
+
+    private void restoreHead(DataInputStream in) throws IOException {
         int format = in.readInt();
         if (format != FORMAT) {
             throw new Halt("a snapshot has format " + format + ", and this release reads " + FORMAT + "; upgrade it");
@@ -190,6 +204,12 @@ final class State {
             eras.add(new Membership.Era(in.readLong(), Config.CODEC.read(new ByteReader(in.readNBytes(in.readInt())))));
         }
         membership.reset(eras);
+    }
+
+    /** Replaces the state by a snapshot. */
+    void restore(InputStream stream) throws IOException {
+        DataInputStream in = new DataInputStream(stream);
+        restoreHead(in);
         sessions.restore(in);
         WatchedStream watched = new WatchedStream(stream);
         try {

@@ -79,4 +79,11 @@ final class Block {
                 ? block.position(HEAD).slice()
                 : null;
     }
+
+    /** The tag that the first block of a file states. */
+    static long firstTag(Volume.File file) throws IOException {
+        ByteBuffer head = ByteBuffer.allocate(HEAD);
+        file.read(0, head);
+        return head.getLong(TAG);
+    }
 }

@@ -1,17 +1,28 @@
 package dev.earshot.log.store;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 
 /** Bytes that were synced have changed or are gone. */
 final class DamageException extends IOException {
     private static final long serialVersionUID = 1L;
+
+    private final String what;
 
     DamageException(Volume volume, String file, long offset, String how) {
         this(volume, file + " at offset " + offset + " " + how);
     }
 
     DamageException(Volume volume, String what) {
-        super("the log store " + volume + " is damaged: " + what + "; move the folder away and start again, and the"
-                + " member is replaced from the others; do not put an older copy in its place");
+        super("the log store " + volume + " is damaged: " + what + "; " + Advice.REPLACE);
+        this.what = what;
+    }
+
+    /** What is wrong with a file whose reading has failed, without advice. */
+    static String describe(String file, IOException e) {
+        if (e instanceof DamageException damage) {
+            return damage.what;
+        }
+        return file + (e instanceof NoSuchFileException ? " is missing" : " cannot be read: " + e.getMessage());
     }
 }

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,14 +20,17 @@ import org.jspecify.annotations.Nullable;
  * A store in a folder, with group commit: entries fill one block while the syncer writes the other. It has no clock,
  * and no thread but the syncer's. docs/formats/log-store.md describes the files.
  */
-public final class DiskStore implements Store {
+public final class DiskStore implements Store, Upkeep {
     /** The default size of a segment, in bytes. */
     public static final long SEGMENT_BYTES = 64 << 20;
 
     /** With this many bytes in the filling block, {@link #append} waits for the disk. */
     static final int UNSYNCED = 14 << 20;
 
-    private static final Pattern DISPOSABLE = Pattern.compile(Segments.NAMES + "|" + Snapshots.NAMES + "|draft-\\d+");
+    /** With this file, the operator says that a copied folder is the latest. */
+    private static final String MOVED = ".moved";
+
+    static final Pattern DISPOSABLE = Pattern.compile(Segments.NAMES + "|" + Snapshots.NAMES + "|draft-\\d+");
     private static final Pattern TOLERATED = Pattern.compile("meta|meta\\.next|lock|lost\\+found|\\..*");
 
     private final Volume volume;
@@ -35,6 +38,8 @@ public final class DiskStore implements Store {
     private final Executor syncer;
     private final Runnable onSynced;
     private final Snapshots snapshots;
+    private final Marks marks;
+    private final Scrubber scrubber;
     private final EntryFormat format = new EntryFormat();
     private final Map<String, List<Entry>> recovered = new HashMap<>();
     private long requested;
@@ -54,16 +59,22 @@ public final class DiskStore implements Store {
     private boolean wantsCheckpoint;
     private boolean isScheduled;
 
-    private DiskStore(Volume volume, Meta meta, Executor syncer, Runnable onSynced, long segmentBytes)
+    private DiskStore(Volume volume, Meta meta, long start, Executor syncer, Runnable onSynced, long segmentBytes)
             throws IOException {
         this.volume = volume;
         this.disk = meta.disk();
         this.syncer = syncer;
         this.onSynced = onSynced;
         List<String> files = volume.list();
-        snapshots = new Snapshots(volume, files, meta);
+        snapshots = new Snapshots(volume, files, meta.snapshots());
+        marks = meta.marks();
         segments = new Segments(volume, meta, snapshots, segmentBytes);
-        drained = segments.scan(files, (entries, slots) -> format.read(entries, snapshots, recovered, slots));
+        drained = segments.scan(files, (entries, slots) -> format.read(entries, snapshots, marks, recovered, slots));
+        scrubber = new Scrubber(volume, meta.secret(), segments, snapshots, this::attempt);
+        marks.foundAt(volume.place());
+        if (files.contains(MOVED)) {
+            marks.confirmPlace();
+        }
         // the names that were read may not be durable yet, and nothing may be deleted on their word before they are
         volume.sync();
         for (String name : files) {
@@ -72,7 +83,8 @@ public final class DiskStore implements Store {
             }
         }
         try {
-            segments.write(drained);
+            segments.start(start, drained);
+            volume.delete(MOVED);
         } catch (IOException e) {
             segments.close();
             throw e;
@@ -82,7 +94,7 @@ public final class DiskStore implements Store {
     /**
      * Opens or creates the store on a volume, which it closes in the end. All that it recovers is durable.
      *
-     * @param random asked only here, and only for a new store
+     * @param random asked only here
      * @param syncer gets one task at a time; no method waits for a task that has not begun
      * @param onSynced called by those tasks when {@link #synced} may have grown, or throws
      * @param segmentBytes from 16 KiB to 1 GiB
@@ -102,7 +114,8 @@ public final class DiskStore implements Store {
             throw new IllegalArgumentException("a segment has from 16 KiB to 1 GiB, not " + segmentBytes + " bytes");
         }
         try {
-            return new DiskStore(volume, claim(volume, member, identity, random), syncer, onSynced, segmentBytes);
+            Meta meta = claim(volume, member, identity, random);
+            return new DiskStore(volume, meta, random.getAsLong() | 1, syncer, onSynced, segmentBytes);
         } catch (IOException | RuntimeException e) {
             try {
                 volume.close();
@@ -115,30 +128,43 @@ public final class DiskStore implements Store {
 
     private static Meta claim(Volume volume, String member, Identity identity, LongSupplier random) throws IOException {
         List<String> files = volume.list();
+        Rewrite.refuseUnfinished(volume, files);
         if (!files.contains(Meta.FILE)) {
             // before the lock, which would leave a file in somebody else's folder
             refuseForeign(volume, files);
         }
-        if (!volume.lock()) {
-            throw Meta.refusal(volume, "is in use by a member that is running; stop that one, or name another folder");
-        }
+        lock(volume);
         files = volume.list();
         if (files.contains(Meta.FILE)) {
-            Meta meta = Meta.read(volume, member, identity);
+            Meta meta = Meta.read(volume).claimedBy(volume, member, identity);
             refuseForeign(volume, files);
+            if (meta.marks().rollback() != null) {
+                throw rollback(volume, meta.marks());
+            }
             return meta;
         }
         if (files.stream().anyMatch(DISPOSABLE.asMatchPredicate())) {
             throw new DamageException(volume, Meta.FILE + " is missing");
         }
-        long disk = random.getAsLong();
-        Meta meta =
-                new Meta(disk == 0 ? 1 : disk, random.getAsLong(), member, identity, new TreeMap<>(), new TreeMap<>());
+        Meta meta = Meta.blank(member, identity, random);
         meta.write(volume, meta.segments(), meta.snapshots());
         return meta;
     }
 
-    private static void refuseForeign(Volume volume, List<String> files) {
+    static void lock(Volume volume) throws IOException {
+        if (!volume.lock()) {
+            throw Meta.refusal(volume, "is in use by a member that is running; stop that one, or name another folder");
+        }
+    }
+
+    private static UncheckedIOException rollback(Volume volume, Marks marks) {
+        String message = "the log store " + volume + " " + marks.rollback()
+                + ", so it could vote twice; start the member with its latest folder; if there is none, "
+                + Advice.REPLACE;
+        return new UncheckedIOException(message, new IOException(message));
+    }
+
+    static void refuseForeign(Volume volume, List<String> files) {
         for (String name : files) {
             if (!DISPOSABLE.matcher(name).matches() && !TOLERATED.matcher(name).matches()) {
                 throw Meta.refusal(volume, "has the foreign file '" + name + "'; give the store a folder of its own");
@@ -239,6 +265,7 @@ public final class DiskStore implements Store {
         }
         drained = full;
         if (full.length() > 0) {
+            marks.writeEntry(full);
             segments.write(full);
             synced = ticket;
         }
@@ -310,7 +337,52 @@ public final class DiskStore implements Store {
 
     @Override
     public Collection<String> overdue() {
-        return segments.overdue();
+        Collection<String> logs = segments.overdue();
+        logs.addAll(snapshots.damagedLogs());
+        return logs;
+    }
+
+    @Override
+    public Upkeep upkeep() {
+        return this;
+    }
+
+    @Override
+    public Marks marks() {
+        return marks;
+    }
+
+    @Override
+    public UncheckedIOException rolledBack(String witness) {
+        marks.rolledBack(witness);
+        attempt(segments::checkpoint);
+        return rollback(volume, marks);
+    }
+
+    @Override
+    public void confirmCopy() {
+        marks.confirmPlace();
+        request(true);
+    }
+
+    @Override
+    public boolean scrub(Consumer<String> notices) {
+        return scrubber.step(notices);
+    }
+
+    @Override
+    public @Nullable String checkSnapshot(String log) {
+        return snapshots.check(Snapshots.key(log));
+    }
+
+    @Override
+    public void condemnSnapshot(String log) {
+        snapshots.condemn(Snapshots.name(Snapshots.key(log), snapshots.slot(log)));
+    }
+
+    @Override
+    public long damagedSnapshot(String log) {
+        return snapshots.isDamaged(log) ? snapshots.slot(log) : -1;
     }
 
     /** Syncs what was appended, unless the store has failed, and notes where the log ends. It throws nothing. */

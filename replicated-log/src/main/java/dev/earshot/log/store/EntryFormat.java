@@ -65,7 +65,12 @@ final class EntryFormat {
     }
 
     /** Reads the entries of a block that no snapshot covers, and notes the highest slot of each log among them. */
-    void read(ByteBuffer in, Snapshots snapshots, Map<String, List<Entry>> entries, Map<String, Long> slots) {
+    void read(
+            ByteBuffer in,
+            Snapshots snapshots,
+            Marks marks,
+            Map<String, List<Entry>> entries,
+            Map<String, Long> slots) {
         while (in.hasRemaining()) {
             char[] name = new char[Byte.toUnsignedInt(in.get())];
             for (int i = 0; i < name.length; i++) {
@@ -74,7 +79,9 @@ final class EntryFormat {
             String log = new String(name);
             long slot = in.getLong();
             ByteBuffer body = part(in);
-            if (slot > snapshots.slot(log)) {
+            if (slot == Marks.SLOT) {
+                marks.readEntry(body);
+            } else if (slot > snapshots.slot(log)) {
                 entries.computeIfAbsent(log, any -> new ArrayList<>()).add(entry(slot, body, known(log, slot)));
                 slots.merge(log, slot, Math::max);
             }

@@ -24,10 +24,12 @@ final class FolderVolume implements Volume {
     private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
     private final Path folder;
+    private final boolean writes;
     private @Nullable Path locked;
     private @Nullable FileChannel lock;
 
-    FolderVolume(Path folder) {
+    FolderVolume(Path folder, boolean writes) {
+        this.writes = writes;
         this.folder = folder.toAbsolutePath().normalize();
     }
 
@@ -41,6 +43,28 @@ final class FolderVolume implements Volume {
         locked = real;
         lock = FileChannel.open(folder.resolve("lock"), CREATE, WRITE);
         return lock.tryLock() != null;
+    }
+
+    /** A copy may be given the inodes that its original has freed, but most tools also split a hard link. */
+    @Override
+    public long place() {
+        Path anchor = folder.resolve(".anchor");
+        Path link = folder.resolve(".anchor-link");
+        try {
+            if (Files.notExists(anchor)) {
+                Files.createFile(anchor);
+            }
+            if (Files.notExists(link)) {
+                Files.createLink(link, anchor);
+            }
+            long hash = 0;
+            for (Path each : List.of(folder, anchor, link)) {
+                hash = (hash + (Long) Files.getAttribute(each, "unix:ino")) * 0x9E3779B97F4A7C15L;
+            }
+            return hash;
+        } catch (IOException | UnsupportedOperationException e) {
+            return 0;
+        }
     }
 
     private static void create(Path directory) throws IOException {
@@ -69,7 +93,7 @@ final class FolderVolume implements Volume {
 
     @Override
     public File open(String name) throws IOException {
-        return new Channel(FileChannel.open(folder.resolve(name), READ, WRITE));
+        return new Channel(FileChannel.open(folder.resolve(name), writes ? Set.of(READ, WRITE) : Set.of(READ)));
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /**
  * The file that says whose a store is, and which files it must have.
@@ -26,7 +27,8 @@ record Meta(
         String member,
         Identity identity,
         SortedMap<String, Long> segments,
-        SortedMap<String, Long> snapshots) {
+        SortedMap<String, Long> snapshots,
+        Marks marks) {
     static final String FILE = "meta";
     static final String NEXT = "meta.next";
     private static final long MAGIC = 0x45617273_684c6f67L;
@@ -34,8 +36,15 @@ record Meta(
     private static final int ENVELOPE = Long.BYTES + 2 * Integer.BYTES;
     private static final int LARGEST = 1 << 28;
 
-    /** Reads the file for this member and protocol, or refuses them. */
-    static Meta read(Volume volume, String member, Identity identity) throws IOException {
+    /** That of a new store. */
+    static Meta blank(String member, Identity identity, LongSupplier random) {
+        long drawn = random.getAsLong();
+        long disk = drawn == 0 ? 1 : drawn;
+        return new Meta(disk, random.getAsLong(), member, identity, new TreeMap<>(), new TreeMap<>(), new Marks(disk));
+    }
+
+    /** Reads the file, or refuses its format. */
+    static Meta read(Volume volume) throws IOException {
         ByteBuffer bytes;
         try (Volume.File file = volume.open(FILE)) {
             bytes = ByteBuffer.allocate((int) Math.min(file.size(), LARGEST));
@@ -55,20 +64,28 @@ record Meta(
                             + "; keep the folder, and use the release that wrote it or a later one");
         }
         String owner = in.readUTF();
-        if (!owner.equals(member)) {
-            throw refusal(
-                    volume,
-                    "is that of the member '" + owner + "', and this is '" + member
-                            + "'; give each member a folder of its own");
-        }
+        Identity identity;
         try {
-            identity.difference(Identity.read(in.readNBytes(in.readInt()))).ifPresent(difference -> {
-                throw refusal(volume, "was written for another group or protocol (keep the folder): " + difference);
-            });
+            identity = Identity.read(in.readNBytes(in.readInt()));
         } catch (MalformedException e) {
             throw new DamageException(volume, FILE, 0, "is malformed: " + e.getMessage());
         }
-        return new Meta(in.readLong(), in.readLong(), member, identity, readTable(in), readTable(in));
+        long disk = in.readLong();
+        return new Meta(disk, in.readLong(), owner, identity, readTable(in), readTable(in), Marks.read(disk, in));
+    }
+
+    /** The same for this member and protocol, unless it refuses them. */
+    Meta claimedBy(Volume volume, String name, Identity own) {
+        if (!member.equals(name)) {
+            throw refusal(
+                    volume,
+                    "is that of the member '" + member + "', and this is '" + name
+                            + "'; give each member a folder of its own");
+        }
+        own.difference(identity).ifPresent(difference -> {
+            throw refusal(volume, "was written for another group or protocol (keep the folder): " + difference);
+        });
+        return new Meta(disk, secret, member, own, segments, snapshots, marks);
     }
 
     static RefusedException refusal(Volume volume, String why) {
@@ -88,6 +105,7 @@ record Meta(
         out.writeLong(secret);
         writeTable(ends, out);
         writeTable(slots, out);
+        marks.write(out);
         out.writeInt(Block.checksum(ByteBuffer.wrap(bytes.toByteArray()), 0, bytes.size()));
         volume.delete(NEXT);
         try (Volume.File file = volume.create(NEXT)) {

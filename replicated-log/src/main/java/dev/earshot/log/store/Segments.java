@@ -42,6 +42,7 @@ final class Segments {
     private Segment current = new Segment(0);
     private Volume.@Nullable File file;
     private int averageSpan;
+    private SortedMap<String, Long> listedEnds = new TreeMap<>();
 
     private static final class Segment {
         final long number;
@@ -50,6 +51,7 @@ final class Segments {
 
         long end;
         long size;
+        boolean isDamaged;
 
         Segment(long number) {
             this.number = number;
@@ -79,7 +81,7 @@ final class Segments {
             if (!files.contains(name)) {
                 throw new DamageException(volume, name + " is missing");
             }
-            current = new Segment(HexFormat.fromHexDigitsToLong(name, name.indexOf('-') + 1, name.length()));
+            current = new Segment(number(name));
             finished.add(current);
             try (Volume.File in = volume.open(name)) {
                 current.size = in.size();
@@ -134,7 +136,48 @@ final class Segments {
 
     /** It differs for each place in the life of a store, so what a recycled file held is never taken for a block. */
     private long tag(long offset) {
-        return meta.secret() + (current.number << Integer.SIZE) + offset;
+        return meta.secret() + position(current.number, offset);
+    }
+
+    static long position(long segment, long offset) {
+        return (segment << Integer.SIZE) + offset;
+    }
+
+    static long number(String name) {
+        return HexFormat.fromHexDigitsToLong(name, name.indexOf('-') + 1, name.length());
+    }
+
+    /** Records where the last start has ended, and begins this one with what {@link #scan} has returned. */
+    void start(long number, Block carried) throws IOException {
+        int beyond = carried.length() == 0 ? 0 : Block.span(carried.length());
+        meta.marks().reached(position(current.number, current.end + beyond));
+        meta.marks().begin(number, position(current.number + 1, 0));
+        write(carried);
+    }
+
+    /** The synced length of each segment that is needed, and not known to be damaged. */
+    synchronized SortedMap<String, Long> sound() {
+        SortedMap<String, Long> ends = new TreeMap<>(Map.of(current.name(), current.end));
+        finished.stream().filter(it -> !it.isDamaged).forEach(it -> ends.put(it.name(), it.end));
+        return ends;
+    }
+
+    /** The table of the last meta file that was written. */
+    SortedMap<String, Long> listed() {
+        return listedEnds;
+    }
+
+    /** Writes no more to a damaged segment, and makes its logs overdue: their snapshots will free it. */
+    void condemn(String name) throws IOException {
+        synchronized (this) {
+            finished.forEach(segment -> segment.isDamaged |= segment.name().equals(name));
+        }
+        if (current.name().equals(name)) {
+            current.isDamaged = true;
+            write(new Block());
+        } else {
+            checkpoint();
+        }
     }
 
     /** Makes a block durable. The first one begins a new segment, so no cut tail is ever read again. */
@@ -142,7 +185,7 @@ final class Segments {
         int span = Block.span(block.length());
         Volume.File out = file;
         boolean rolls = false;
-        if (out == null || current.end + span > segmentBytes) {
+        if (out == null || current.isDamaged || current.end + span > segmentBytes) {
             out = roll();
             rolls = true;
         }
@@ -165,6 +208,7 @@ final class Segments {
             volume.sync();
             checkpoint();
         }
+        meta.marks().reached(position(current.number, end));
     }
 
     private Volume.File roll() throws IOException {
@@ -175,6 +219,9 @@ final class Segments {
             }
         }
         current = new Segment(current.number + 1);
+        if (!spares.isEmpty()) {
+            spares.retainAll(volume.list());
+        }
         String spare = spares.poll();
         if (spare != null) {
             volume.rename(spare, current.name());
@@ -204,8 +251,9 @@ final class Segments {
             finished.forEach(segment -> ends.put(segment.name(), segment.end));
         }
         meta.write(volume, ends, snapshots.slots());
+        listedEnds = ends;
         for (Segment segment : free) {
-            if (spares.size() < SPARES && segment.size >= segmentBytes / 2) {
+            if (!segment.isDamaged && spares.size() < SPARES && segment.size >= segmentBytes / 2) {
                 spares.add(segment.name());
             } else {
                 volume.delete(segment.name());
@@ -230,7 +278,7 @@ final class Segments {
         for (int i = finished.size() - 1; i >= 0; i--) {
             // each start leaves a small segment, and their number needs a bound too
             bytes += Math.max(finished.get(i).size, segmentBytes / 16);
-            if (bytes > OVERDUE_SEGMENTS * segmentBytes) {
+            if (bytes > OVERDUE_SEGMENTS * segmentBytes || finished.get(i).isDamaged) {
                 logs.addAll(finished.get(i).slots.keySet());
             }
         }

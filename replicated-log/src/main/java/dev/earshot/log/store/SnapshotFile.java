@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 
@@ -15,7 +16,12 @@ record SnapshotFile(Volume volume, String name, Volume.File file, long slot, lon
     static final int TRAILER = 16;
 
     static SnapshotFile open(Volume volume, String name, long slot) throws IOException {
-        Volume.File file = volume.open(name);
+        Volume.File file;
+        try {
+            file = volume.open(name);
+        } catch (NoSuchFileException e) {
+            throw new DamageException(volume, name + " is missing");
+        }
         try {
             long end = file.size() - TRAILER;
             if (end < 0) {

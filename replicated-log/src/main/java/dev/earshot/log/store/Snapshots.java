@@ -1,6 +1,7 @@
 package dev.earshot.log.store;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -8,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +26,10 @@ final class Snapshots {
     private final Volume volume;
     private final Map<String, String> keys = new ConcurrentHashMap<>();
     private final Map<String, Long> slots = new ConcurrentHashMap<>();
+
+    /** The names of damaged files. */
+    private final Set<String> damaged = ConcurrentHashMap.newKeySet();
+
     private final AtomicLong drafts = new AtomicLong();
     private final ReadWriteLock closing = new ReentrantReadWriteLock();
     private boolean closed;
@@ -33,7 +39,7 @@ final class Snapshots {
         void run() throws IOException;
     }
 
-    Snapshots(Volume volume, List<String> files, Meta meta) throws DamageException {
+    Snapshots(Volume volume, List<String> files, Map<String, Long> listed) {
         this.volume = volume;
         for (String name : files) {
             if (name.matches(NAMES)) {
@@ -41,15 +47,12 @@ final class Snapshots {
                 slots.merge(name.substring(0, dash), Long.parseLong(name.substring(dash + 1), 16), Math::max);
             }
         }
-        for (Map.Entry<String, Long> least : meta.snapshots().entrySet()) {
-            if (slots.getOrDefault(least.getKey(), NONE) < least.getValue()) {
-                throw new DamageException(volume, name(least.getKey(), least.getValue()) + " is missing");
-            }
-        }
+        // one that is missing counts as damaged when it is read
+        listed.forEach((key, least) -> slots.merge(key, least, Math::max));
     }
 
     /** A hint for people, and a hash: no file system has trouble with either, whatever the log is called. */
-    private static String key(String log) {
+    static String key(String log) {
         String hint = log.replaceAll("[^0-9a-zA-Z]", "").toLowerCase(Locale.ROOT);
         ByteBuffer chars = ByteBuffer.allocate(Character.BYTES * log.length());
         chars.asCharBuffer().put(log);
@@ -85,6 +88,39 @@ final class Snapshots {
         return slot == NONE ? null : SnapshotFile.open(volume, name(key(log), slot), slot);
     }
 
+    /** Reads a whole snapshot, and says what is wrong with it, if anything. */
+    @Nullable
+    String check(String key) {
+        long slot = slots.getOrDefault(key, NONE);
+        if (slot == NONE) {
+            return null;
+        }
+        try (SnapshotFile file = SnapshotFile.open(volume, name(key, slot), slot)) {
+            file.content().transferTo(OutputStream.nullOutputStream());
+            return null;
+        } catch (IOException e) {
+            condemn(name(key, slot));
+            return DamageException.describe(name(key, slot), e);
+        }
+    }
+
+    /** Notes that a file is damaged, and says whether that is news of a file that is needed. */
+    synchronized boolean condemn(String name) {
+        return isLatest(name) && damaged.add(name);
+    }
+
+    boolean isDamaged(String log) {
+        return !damaged.isEmpty() && damaged.contains(name(keys.computeIfAbsent(log, Snapshots::key), slot(log)));
+    }
+
+    /** The logs with a damaged snapshot, among those whose names are known. */
+    List<String> damagedLogs() {
+        damaged.removeIf(name -> !isLatest(name));
+        return damaged.isEmpty()
+                ? List.of()
+                : keys.keySet().stream().filter(this::isDamaged).toList();
+    }
+
     Store.Draft draft(String log, long slot) {
         String key = key(log);
         return new SnapshotDraft(this, volume, "draft-" + drafts.incrementAndGet(), key, slot);
@@ -96,6 +132,7 @@ final class Snapshots {
         synchronized (this) {
             other = slots.getOrDefault(key, NONE);
             slots.put(key, Math.max(slot, other));
+            damaged.remove(name(key, slot));
         }
         if (other != NONE && other != slot) {
             volume.delete(name(key, Math.min(slot, other)));

@@ -41,8 +41,13 @@ public interface Store extends AutoCloseable {
     /** The log has a committed snapshot of this slot: older snapshots, and segments that no log needs, can go. */
     void trim(String log, long slot);
 
-    /** The logs that keep the oldest segments from being deleted, while the store is larger than it should be. */
+    /** The logs that need a snapshot: to replace a damaged file, or to free segments of a store that is too large. */
     Collection<String> overdue();
+
+    /** The checks of its files, if it has files. */
+    default @Nullable Upkeep upkeep() {
+        return null;
+    }
 
     @Override
     void close();

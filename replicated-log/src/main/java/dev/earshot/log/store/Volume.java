@@ -10,11 +10,19 @@ import java.util.List;
 public interface Volume extends Closeable {
     /** This folder of the file system. Nothing is touched before {@link #lock}. */
     static Volume of(Path folder) {
-        return new FolderVolume(folder);
+        return new FolderVolume(folder, true);
+    }
+
+    /** The same, but its files are opened only to read. */
+    static Volume toRead(Path folder) {
+        return new FolderVolume(folder, false);
     }
 
     /** Creates the folder if it is missing, and takes it until {@link #close}; false if somebody else has it. */
     boolean lock() throws IOException;
+
+    /** A number that a renaming of the locked folder keeps, and that most copies do not; 0 if there is none. */
+    long place();
 
     /** The names of the files, sorted; none if the folder is missing. It needs no lock. */
     List<String> list() throws IOException;

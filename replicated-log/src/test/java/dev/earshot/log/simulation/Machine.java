@@ -199,6 +199,18 @@ final class Machine {
         }
     }
 
+    SimulatedVolume volume() {
+        return volume;
+    }
+
+    /** Puts an older copy in the place of its disk. */
+    void rollBack(SimulatedVolume old) {
+        crash();
+        world.trace(name, () -> "is rolled back");
+        volume = old;
+        damaged = true;
+    }
+
     void replaceDisk() {
         damaged = true;
         crash();

@@ -266,6 +266,10 @@ final class Member implements Ports, SlotObserver {
             return;
         }
         for (Replica replica : host.replicas()) {
+            if (machine.disk() == 0 && String.valueOf(replica.stopped()).contains("the snapshot is damaged")) {
+                machine.diskFailed();
+                return;
+            }
             if (replica.stopped() != null && !closed.contains(replica.name())) {
                 world.violate(Check.NO_FAILURE, "at " + this + ", " + replica.stopped(), null);
             }

@@ -85,6 +85,7 @@ public final class Simulation {
             recovery.runWithout(spared);
         }
         recovery.run();
+        Accidents.strike(world, workload);
     }
 
     private void start() {

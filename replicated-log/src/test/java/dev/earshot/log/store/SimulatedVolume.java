@@ -30,6 +30,7 @@ public final class SimulatedVolume implements Volume {
     private final TreeMap<String, Inode> names = new TreeMap<>();
     private final TreeMap<String, Inode> durableNames = new TreeMap<>();
     private final List<Consumer<Map<String, Inode>>> unsyncedNames = new ArrayList<>();
+    private long place;
     private boolean locked;
     private int life;
     private long operations;
@@ -59,6 +60,51 @@ public final class SimulatedVolume implements Volume {
 
     public SimulatedVolume(long seed) {
         random = new SplittableRandom(seed);
+        place = seed;
+    }
+
+    /** The files as they are read now: in an image of the whole disk, or else copied one by one. */
+    public SimulatedVolume copy(boolean isImage) {
+        SimulatedVolume copy = new SimulatedVolume(random.nextLong());
+        copy.place = isImage ? place : copy.place;
+        names.forEach((name, inode) -> {
+            Inode twin = new Inode();
+            twin.cache = inode.cache.clone();
+            twin.medium = inode.cache.clone();
+            twin.size = inode.size;
+            twin.durableSize = inode.size;
+            copy.names.put(name, twin);
+        });
+        copy.durableNames.putAll(copy.names);
+        return copy;
+    }
+
+    /** Deletes a file, cuts it off, or flips a bit that a checksum covers. */
+    public void damage(String name) {
+        Inode inode = inode(name);
+        inode.force();
+        int offset = random.nextInt(name.startsWith("segment") ? Block.HEAD : inode.size);
+        switch (random.nextInt(4)) {
+            case 0 -> {
+                names.remove(name);
+                durableNames.remove(name);
+            }
+            case 1 -> {
+                inode.size = offset;
+                inode.durableSize = offset;
+                Arrays.fill(inode.cache, offset, inode.cache.length, (byte) 0);
+                Arrays.fill(inode.medium, offset, inode.medium.length, (byte) 0);
+            }
+            default -> {
+                inode.cache[offset] ^= (byte) (1 << random.nextInt(8));
+                inode.medium[offset] = inode.cache[offset];
+            }
+        }
+    }
+
+    @Override
+    public long place() {
+        return place;
     }
 
     /** The process dies, and the page cache stays. */

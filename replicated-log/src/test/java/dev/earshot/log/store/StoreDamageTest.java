@@ -80,9 +80,7 @@ class StoreDamageTest {
     }
 
     private static String damage(String what) {
-        return "the log store (simulated) is damaged: " + what
-                + "; move the folder away and start again, and the member"
-                + " is replaced from the others; do not put an older copy in its place";
+        return "the log store (simulated) is damaged: " + what + "; " + Advice.REPLACE;
     }
 
     private void assertDamaged(String what) {
@@ -181,7 +179,11 @@ class StoreDamageTest {
         for (String name : volume.list()) {
             byte[] bytes = read(name);
             delete(name);
-            assertDamaged(name + " is missing");
+            if (name.startsWith("snapshot")) {
+                assertUnreadable(name + " is missing");
+            } else {
+                assertDamaged(name + " is missing");
+            }
             replace(name, bytes);
         }
     }

@@ -1,0 +1,118 @@
+package dev.earshot.log.repair;
+
+import dev.earshot.log.data.Mark;
+import dev.earshot.log.message.Frame;
+import dev.earshot.log.message.Stamp;
+import dev.earshot.log.store.Marks;
+import dev.earshot.log.store.Upkeep;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a member whose folder was rolled back from voting. After a restart, a peer takes its frames only once it has
+ * found the point that the peer remembers. A member that sees by itself that its folder is a copy also waits for the
+ * peers that are down.
+ */
+public final class RollbackGuard {
+    private static final class Link {
+        long disk;
+        Mark checked = Mark.NONE;
+        boolean hasVouched;
+    }
+
+    private final @Nullable Upkeep upkeep;
+    private final Consumer<String> answer;
+    private final Map<String, Link> links = new HashMap<>();
+    private boolean isHeld;
+
+    /**
+     * The guard of a store. Without files it admits all.
+     *
+     * @param answer has a frame sent to this member at once
+     */
+    public RollbackGuard(@Nullable Upkeep upkeep, Consumer<String> answer) {
+        this.upkeep = upkeep;
+        this.answer = answer;
+        isHeld = upkeep != null && upkeep.marks().isCopy();
+    }
+
+    private Link link(String peer) {
+        return links.computeIfAbsent(peer, any -> new Link());
+    }
+
+    /** The stamp of the next frame to a peer. */
+    public @Nullable Stamp stamp(String to) {
+        if (upkeep == null) {
+            return null;
+        }
+        Link link = link(to);
+        // a peer that remembered a start of an old copy would refuse the latest folder
+        return new Stamp(
+                isHeld ? Mark.NONE : upkeep.marks().own(), upkeep.marks().of(link.disk), link.checked);
+    }
+
+    /**
+     * Whether a frame counts. One without a stamp is from a member that remembers nothing.
+     *
+     * @throws java.io.UncheckedIOException if it shows that this member's folder was rolled back
+     */
+    public boolean admits(String from, Frame frame) {
+        if (upkeep == null) {
+            return true;
+        }
+        Link link = link(from);
+        Stamp stamp = frame.stamp();
+        link.disk = frame.disk();
+        if (stamp == null) {
+            link.hasVouched = true;
+            return true;
+        }
+        Marks marks = upkeep.marks();
+        Mark mine = stamp.yours();
+        if (mine.disk() == marks.own().disk() && !mine.equals(link.checked)) {
+            if (!marks.has(mine)) {
+                throw upkeep.rolledBack(from);
+            }
+            if (mine.start() != marks.own().start()) {
+                answer.accept(from);
+            }
+            link.checked = mine;
+            link.hasVouched = true;
+        }
+        Mark known = marks.of(frame.disk());
+        long start = stamp.own().start();
+        if (start != 0
+                && known.start() != 0
+                && start != known.start()
+                && !stamp.checked().equals(known)) {
+            answer.accept(from);
+            return false;
+        }
+        marks.remember(stamp.own());
+        return true;
+    }
+
+    /** Whether the folder is a copy that may be old. The member then exchanges only heartbeats. */
+    public boolean isHeld() {
+        return isHeld;
+    }
+
+    /** The voters that have not said what they remember, if they are a majority with this member; otherwise none. */
+    public List<String> awaited(String self, Collection<String> voters) {
+        List<String> silent = voters.stream()
+                .filter(it -> !it.equals(self) && !link(it).hasVouched)
+                .toList();
+        return 2 * (silent.size() + 1) > voters.size() ? silent : List.of();
+    }
+
+    /** Nobody is awaited any more. */
+    public void release() {
+        isHeld = false;
+        Objects.requireNonNull(upkeep).confirmCopy();
+    }
+}
