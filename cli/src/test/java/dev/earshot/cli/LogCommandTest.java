@@ -109,6 +109,33 @@ class LogCommandTest {
         refused(members + "remove p0", refusal + " (down: p1, p2)");
     }
 
+    @Test
+    @Tag("slow")
+    void a_log_is_saved_checked_recovered_and_restored() throws IOException {
+        GroupConfig group = GroupConfig.read(Loopback.write(folder, 2, ""));
+        LogHost.Builder builder = LogHost.builder().notices(line -> {});
+        try (LogHost p0 = builder.join(group, "p0")) {
+            p0.open(KeyValueStore.LOG, new KeyValueStore());
+            assertThat(log("status group.conf --patience 2m").out())
+                    .contains("a new log is founded only by all members; start p1\n");
+            try (LogHost p1 = builder.join(group, "p1")) {
+                p1.open(KeyValueStore.LOG, new KeyValueStore());
+                assertThat(log("backup group.conf saved --patience 2m").out()).endsWith("RESULT logs=1 sound=true\n");
+            }
+        }
+        Files.delete(folder.resolve("journal/p1-log/meta"));
+
+        assertThat(log("check saved").exit()).isZero();
+        assertThat(log("check journal/p1-log").exit()).isEqualTo(1);
+        refused(
+                "check group.conf",
+                "group.conf is no backup of a log; name a file that earshot log backup has written");
+        assertThat(log("recover group.conf p0").out()).contains("may be missing", "p0-log.old-1");
+        Files.move(folder.resolve("journal"), folder.resolve("aside"));
+        assertThat(log("restore group.conf saved --format json").out()).contains("\"log-restore\"", "now start p0");
+        assertThat(log("check journal/p0-log").out()).contains("log kv: complete up to slot");
+    }
+
     private void join(GroupConfig group, String name) {
         LogHost host = LogHost.builder().inMemory().notices(line -> {}).join(group, name);
         running.add(host);

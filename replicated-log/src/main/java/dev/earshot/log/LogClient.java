@@ -38,7 +38,11 @@ import org.slf4j.LoggerFactory;
 public final class LogClient implements AutoCloseable {
     private static final byte[] EMPTY = {};
 
-    private final String log;
+    final String log;
+
+    /** Held during a backup, since a connection carries one at a time. */
+    final Object backups = new Object();
+
     private final boolean goesAnywhere;
     private final Loop loop;
     private final Budget budget;
@@ -80,6 +84,10 @@ public final class LogClient implements AutoCloseable {
             case LEASE -> Question.Kind.LEASE;
             case STALE -> Question.Kind.STALE;
         };
+        return ask(kind, query);
+    }
+
+    CompletableFuture<Result<byte[]>> ask(Question.Kind kind, byte[] query) {
         return post(new Query(kind, query));
     }
 

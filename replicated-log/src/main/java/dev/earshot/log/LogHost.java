@@ -76,7 +76,7 @@ public final class LogHost implements AutoCloseable {
      *
      * @param log 1 to 255 ASCII letters, digits and the signs {@code _ . : / -}
      * @param machine in its initial state; from here on, only the log may call it
-     * @throws RefusedException if this host has opened it before, its files are damaged, or the host is closed
+     * @throws RefusedException if this host has opened it before, its files are beyond repair, or the host is closed
      */
     public <S extends StateMachine> ReplicatedLog<S> open(String log, S machine) {
         Names.log(log);
@@ -121,7 +121,9 @@ public final class LogHost implements AutoCloseable {
         @Nullable
         SlotProtocol protocol;
 
-        private @Nullable Path directory;
+        @Nullable
+        Path directory;
+
         private boolean isInMemory;
         private @Nullable MeterRegistry registry;
         private @Nullable Consumer<String> notices;
@@ -250,11 +252,7 @@ public final class LogHost implements AutoCloseable {
             if (keys != null) {
                 throw new RefusedException("a group file has its own section tls; leave out tls(...)");
             }
-            SortedMap<String, String> founders = new TreeMap<>();
-            for (int p = 0; p < group.n(); p++) {
-                Endpoint member = group.members().get(p);
-                founders.put("p" + p, new Address(member.host(), member.port()).toString());
-            }
+            SortedMap<String, String> founders = Names.addresses(group);
             Optional<Path> folder = group.journal().map(all -> all.resolve(name + "-log"));
             return join(group.name(), founders, name, own, folder, lines -> group.tls(name, isInsecure, lines));
         }
@@ -267,13 +265,7 @@ public final class LogHost implements AutoCloseable {
          * @throws RefusedException if the name, an address, a certificate or the folder does not do
          */
         public LogHost join(Map<String, String> addresses, String name) {
-            SortedMap<String, String> founders = new TreeMap<>();
-            addresses.forEach((member, address) -> {
-                String spelt = Address.parse(Objects.requireNonNull(address, "an address is null"))
-                        .toString();
-                require(!founders.containsValue(spelt), "the address of " + member, spelt, "its own");
-                founders.put(Names.member(member), spelt);
-            });
+            SortedMap<String, String> founders = checked(addresses);
             String address = founders.get(Names.member(name));
             if (address == null) {
                 throw new RefusedException("there is no address of '" + name + "', only of " + founders.keySet());
@@ -335,7 +327,18 @@ public final class LogHost implements AutoCloseable {
             return new LocalGroup(n, setup(n), directory, registry);
         }
 
-        private Setup setup(int n) {
+        static SortedMap<String, String> checked(Map<String, String> addresses) {
+            SortedMap<String, String> founders = new TreeMap<>();
+            addresses.forEach((member, address) -> {
+                String spelt = Address.parse(Objects.requireNonNull(address, "an address is null"))
+                        .toString();
+                require(!founders.containsValue(spelt), "the address of " + member, spelt, "its own");
+                founders.put(Names.member(member), spelt);
+            });
+            return founders;
+        }
+
+        Setup setup(int n) {
             require(n >= 1 && n <= Limits.MEMBERS, "the number of members", n, "from 1 to " + Limits.MEMBERS);
             SlotProtocol slots = protocol == null ? SlotProtocol.standard() : protocol;
             slots.refuses(n).ifPresent(constraint -> {

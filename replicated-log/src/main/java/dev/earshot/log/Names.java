@@ -1,8 +1,13 @@
 package dev.earshot.log;
 
 import dev.earshot.log.data.Limits;
+import dev.earshot.log.net.Address;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.tls.Tls;
+import dev.earshot.runtime.wire.Endpoint;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Checks the names that users give. They stand in certificates, paths, metrics and messages. */
@@ -33,5 +38,15 @@ final class Names {
 
     private static String quoted(String name) {
         return "'" + (name.length() > 70 ? name.substring(0, 70) + "…" : name).replaceAll("\\p{Cntrl}", "?") + "'";
+    }
+
+    /** The members of a group file, each with its {@code host:port}. */
+    static SortedMap<String, String> addresses(GroupConfig group) {
+        SortedMap<String, String> addresses = new TreeMap<>();
+        for (int p = 0; p < group.n(); p++) {
+            Endpoint member = group.members().get(p);
+            addresses.put("p" + p, new Address(member.host(), member.port()).toString());
+        }
+        return addresses;
     }
 }

@@ -34,7 +34,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
     ReplicatedLog(Shell shell, String name, S machine) {
         this.shell = shell;
         this.machine = machine;
-        this.open = shell.open(name, new Machine(machine, shell), machine::query);
+        this.open = shell.open(name, new Machine(machine, shell::captured), machine::query);
     }
 
     /** The name under which it was opened. */
@@ -142,7 +142,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
         return refusal != null ? refusal : String.valueOf(open.replica().stopped());
     }
 
-    private record Machine(StateMachine machine, Shell shell) implements Application {
+    record Machine(StateMachine machine, Runnable onCapture) implements Application {
         @Override
         public void advance(long millis) {
             machine.advance(millis);
@@ -160,7 +160,7 @@ public final class ReplicatedLog<S extends StateMachine> implements AutoCloseabl
 
         @Override
         public Capture snapshot() {
-            shell.captured();
+            onCapture.run();
             return Objects.requireNonNull(machine.snapshot(), "snapshot returned null")::writeTo;
         }
 

@@ -38,13 +38,13 @@ abstract class GroupQuestion extends Question {
     @Mixin
     InsecureOption insecure = new InsecureOption();
 
-    abstract Answer ask(GroupConfig group, LogClient client);
+    abstract Answer ask(Console console, GroupConfig group, LogClient client);
 
     @Override
     protected final Answer answer(Console console) {
         GroupConfig group = GroupFileOptions.read(console, file);
         try (LogClient client = connect(console, group)) {
-            return ask(group, client);
+            return ask(console, group, client);
         } catch (CompletionException e) {
             if (!(e.getCause() instanceof LogException failure)) {
                 throw e;

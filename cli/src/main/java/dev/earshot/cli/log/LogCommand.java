@@ -14,6 +14,10 @@ import picocli.CommandLine.Mixin;
             ServeCommand.class,
             LogStatusCommand.class,
             MembersCommand.class,
+            BackupCommand.class,
+            NewGroupCommand.Restore.class,
+            NewGroupCommand.Recover.class,
+            CheckCommand.class,
             LogExperimentCommand.class
         })
 public final class LogCommand {

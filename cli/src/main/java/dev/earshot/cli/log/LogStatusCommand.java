@@ -1,9 +1,12 @@
 package dev.earshot.cli.log;
 
+import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.Table;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.log.LogAdmin;
 import dev.earshot.log.LogClient;
+import dev.earshot.log.LogException;
 import dev.earshot.log.LogStatus;
 import dev.earshot.runtime.akka.cluster.GroupConfig;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** Shows a log as its leader sees it. */
@@ -25,10 +29,27 @@ final class LogStatusCommand extends GroupQuestion {
     private static final List<String> COLUMNS = List.of("member", "address", "role", "state", "applied", "lag");
 
     @Override
-    Answer ask(GroupConfig group, LogClient client) {
+    Answer ask(Console console, GroupConfig group, LogClient client) {
         LogStatus status = client.status().join();
         boolean well = status.leader().isPresent() && status.members().stream().allMatch(LogStatus.Member::reachable);
-        return describe(status, well ? Exit.HOLDS : Exit.UNDECIDED);
+        Answer answer = describe(status, well ? Exit.HOLDS : Exit.UNDECIDED);
+        return well
+                ? answer
+                : diagnosis(client).map(why -> explained(answer, why)).orElse(answer);
+    }
+
+    private static Optional<String> diagnosis(LogClient client) {
+        try {
+            return LogAdmin.diagnose(client);
+        } catch (LogException e) {
+            return Optional.of("no diagnosis: " + e.getMessage());
+        }
+    }
+
+    private static Answer explained(Answer answer, String why) {
+        Map<String, Object> data = new LinkedHashMap<>(answer.data());
+        data.put("diagnosis", why);
+        return new Answer(answer.exit(), answer.text() + why + "\n", data, answer.summary());
     }
 
     static Answer describe(LogStatus status, Exit exit) {

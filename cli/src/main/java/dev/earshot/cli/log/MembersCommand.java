@@ -1,5 +1,6 @@
 package dev.earshot.cli.log;
 
+import dev.earshot.cli.console.Console;
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
@@ -39,7 +40,7 @@ final class MembersCommand extends GroupQuestion {
     String member;
 
     @Override
-    Answer ask(GroupConfig group, LogClient client) {
+    Answer ask(Console console, GroupConfig group, LogClient client) {
         if (change != null) {
             try {
                 change(group, client, change).join();

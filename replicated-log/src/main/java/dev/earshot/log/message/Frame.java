@@ -21,4 +21,9 @@ public record Frame(
     public Frame(long disk, long boot, boolean hears, List<Packet> packets) {
         this(disk, boot, hears, packets, null);
     }
+
+    /** The same with this stamp. */
+    public Frame stamped(@Nullable Stamp with) {
+        return new Frame(disk, boot, hears, packets, with);
+    }
 }

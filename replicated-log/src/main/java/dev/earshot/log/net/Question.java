@@ -10,7 +10,11 @@ public interface Question {
         STATUS,
         LINEARIZABLE,
         LEASE,
-        STALE
+        STALE,
+        /** A piece of a backup; since wire 2. */
+        BACKUP,
+        /** Why the log does not serve; since wire 2. */
+        DIAGNOSIS
     }
 
     Kind kind();

@@ -15,6 +15,9 @@ import dev.earshot.log.repair.Lineage;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
 import dev.earshot.log.store.Entry;
+import dev.earshot.log.store.Store;
+import dev.earshot.runtime.core.RefusedException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -158,6 +161,25 @@ public final class Replica {
         return founding != null
                 ? Diagnosis.ofBlank(host.name, founding.unheard(), catchUp.source() != null)
                 : Diagnosis.of(host.name, position(), host.heard());
+    }
+
+    /**
+     * Opens a snapshot of this slot or a later one; null while that is being written.
+     *
+     * @throws RefusedException if none can be written
+     */
+    public Store.@Nullable Snapshot snapshot(long least) {
+        List<Store.@Nullable Snapshot> opened = new ArrayList<>();
+        guarded(() -> opened.add(snapshots.open(least)));
+        if (opened.isEmpty() || (opened.get(0) == null && snapshots.hasFailed())) {
+            throw new RefusedException(host.name + " cannot write a snapshot; its output says why");
+        }
+        return opened.get(0);
+    }
+
+    /** Has the snapshot replaced, because it could not be read. */
+    public void snapshotUnreadable() {
+        snapshots.unreadable();
     }
 
     Collection<String> voters() {

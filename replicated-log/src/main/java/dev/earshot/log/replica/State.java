@@ -7,8 +7,10 @@ import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Part;
 import dev.earshot.log.ports.Application;
+import dev.earshot.log.repair.Lineage;
 import dev.earshot.log.session.SessionTable;
 import dev.earshot.log.slot.SlotProtocol;
+import dev.earshot.log.store.Entry;
 import dev.earshot.log.store.WatchedStream;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.MalformedException;
@@ -26,7 +28,7 @@ import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 
 /** All that follows from the decided slots, and is the same at each member: the application, sessions and membership. */
-final class State {
+public final class State {
     /** The version of the part of a snapshot that precedes the application's bytes. */
     private static final int FORMAT = 1;
 
@@ -221,5 +223,59 @@ final class State {
             throw new Halt("the state machine failed to restore the snapshot of slot " + slot, e);
         }
         watched.check();
+    }
+
+    /** The state of a log that does not run. A failure of its state machine is a {@link RefusedException}. */
+    public static final class Offline {
+        private final State state;
+
+        /** A blank one. */
+        public Offline(SlotProtocol protocol, Application application) {
+            state = new State(protocol, application);
+        }
+
+        /** The last applied slot, or -1. */
+        public long slot() {
+            return state.slot;
+        }
+
+        /** The index of the last applied command. */
+        public long index() {
+            return state.index;
+        }
+
+        /** Begins before the first slot. */
+        public void found(Entry.Founded founded) {
+            state.found(founded.lineage(), founded.config());
+        }
+
+        /** Begins with a snapshot. */
+        public void restore(InputStream snapshot) throws IOException {
+            try {
+                state.restore(snapshot);
+            } catch (Halt halt) {
+                throw halt.refusal();
+            }
+        }
+
+        /** Applies the next slot. */
+        public void apply(Batch value) {
+            try {
+                state.apply(value, (chunk, answers) -> {});
+            } catch (Halt halt) {
+                throw halt.refusal();
+            }
+        }
+
+        /** Captures it as the first snapshot of a new group. */
+        public Application.Capture refound(Config config, long random) {
+            state.lineage = Lineage.after(state.lineage, random);
+            state.membership.reset(List.of(new Membership.Era(state.slot + 1, config)));
+            try {
+                return state.capture();
+            } catch (Halt halt) {
+                throw halt.refusal();
+            }
+        }
     }
 }

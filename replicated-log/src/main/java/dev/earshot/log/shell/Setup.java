@@ -28,7 +28,7 @@ public record Setup(
     private static final Logger LOG = LoggerFactory.getLogger("dev.earshot.log");
 
     /** What a store is stamped with. The arguments are stored, and must never change. */
-    Identity identity() {
+    public Identity identity() {
         return Identity.of("log", 3, 1, protocol.protocol(), String.class);
     }
 

@@ -16,10 +16,13 @@ import dev.earshot.log.ports.Ports;
 import dev.earshot.log.ports.Settings;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.DiskStore;
+import dev.earshot.log.store.Entry;
 import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.SimulatedVolume;
 import dev.earshot.log.store.Store;
 import dev.earshot.runtime.identity.Identity;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +54,7 @@ class HostTest {
             host(DiskStore.open(new SimulatedVolume(1), "p2", IDENTITY, () -> DISK, syncs::add, () -> {}, 16 << 10));
     private final Replica replica = host.open("a", new Stateless());
     private long now;
+    private boolean isRepairing;
 
     @Test
     void a_member_promises_no_lease_while_a_restart_would_leave_it_blank_and_free() {
@@ -165,6 +172,47 @@ class HostTest {
         assertThatIllegalStateException().isThrownBy(() -> host.open("a", new Stateless()));
     }
 
+    @Test
+    void a_member_whose_snapshot_is_damaged_takes_no_older_one_and_keeps_its_votes() throws IOException {
+        SimulatedVolume volume = new SimulatedVolume(2);
+        Supplier<DiskStore> open =
+                () -> DiskStore.open(volume, "p2", IDENTITY, () -> DISK, Runnable::run, () -> {}, 16 << 10);
+        try (DiskStore store = open.get()) {
+            store.draft("a", 2).commit();
+            store.append("a", new Entry.Voted(5, 2, new byte[0], List.of()));
+        }
+        volume.damage(volume.list().get(volume.list().size() - 1));
+        isRepairing = true;
+        Host damaged = host(open.get());
+        damaged.open("a", new Stateless());
+
+        for (Message message : List.of(
+                new Message.Genesis(GENESIS),
+                snapshot(1),
+                new Message.Probe(1, false),
+                snapshot(3),
+                new Message.Probe(2, false))) {
+            damaged.receive("p0", new Frame(DISK, 1, true, List.of(new Packet("a", 1, 3, 0, 3, 0, List.of(message)))));
+            while (!syncs.isEmpty()) {
+                syncs.removeFirst().run();
+            }
+            damaged.step();
+        }
+
+        assertThat(sent(Message.Blank.class)).isEmpty();
+        assertThat(sent(Message.Probed.class)).containsExactly(new Message.Probed(2, 5, 0));
+    }
+
+    private static Message snapshot(long slot) throws IOException {
+        State state = new State(PROTOCOL, new Stateless());
+        state.found(1, GENESIS);
+        state.slot = slot;
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        CRC32C crc = new CRC32C();
+        state.capture().writeTo(new CheckedOutputStream(bytes, crc));
+        return new Message.Piece(slot, bytes.size(), (int) crc.getValue(), 0, bytes.toByteArray());
+    }
+
     private Host host(Store store) {
         TreeMap<String, String> founders = new TreeMap<>(Map.of("p0", "p0:1", "p1", "p1:1", "p2", "p2:1"));
         return new Host("p2", founders, SETTINGS, PROTOCOL, store, new Script(), null);
@@ -237,7 +285,9 @@ class HostTest {
 
         @Override
         public void background(Runnable work, Runnable then) {
-            throw new AssertionError("no snapshot is due");
+            assertThat(isRepairing).as("a snapshot is due").isTrue();
+            syncs.add(work);
+            syncs.add(then);
         }
 
         @Override
@@ -247,7 +297,7 @@ class HostTest {
 
         @Override
         public void notice(String line) {
-            throw new AssertionError(line);
+            assertThat(isRepairing).as(line).isTrue();
         }
     }
 

@@ -31,6 +31,9 @@ enum PlantedBug {
             "session.repeat(it -> answered(it, new Answers(it.session(), it.number(), 1, it.commands())));"),
     FOUNDING_ON_OLD_WORD(Check.ONE_FOUNDING, "replica/Founding", "echo == expected.lineage()", "true"),
     DIGEST_MISSING_FROM_SNAPSHOTS(Check.NO_FAILURE, "replica/State", "answersHash = in.readLong();", "in.readLong();"),
+    ROLLBACK_UNNOTICED(Check.DURABILITY, "repair/RollbackGuard", "if (!marks.has(mine))", "if (mine.position() < 0)"),
+    COPY_VOTES_AT_ONCE(Check.LINEARIZABILITY, "repair/RollbackGuard", "upkeep.marks().isCopy()", "false"),
+    DAMAGED_SEGMENT_KEPT(Check.DURABILITY, "store/Segments", "|| finished.get(i).isDamaged", ""),
     LEADER_NEVER_RESTS(Check.SILENCE, "replica/Progress", "peer.commit != state.slot;", "true;"),
     NO_CANVASS(
             Check.STABLE_LEADER, "replica/Election", "supporters.size() >= state.membership.head().majority()", "true"),

@@ -3,6 +3,7 @@ package dev.earshot.log.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.Mark;
 import dev.earshot.runtime.identity.Identity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ class FrozenStoreTest {
     @Test
     void a_store_of_format_1_opens_whole() throws IOException {
         SimulatedVolume volume = new SimulatedVolume(1);
-        Identity identity = unpack(volume);
+        Identity identity = unpack("format-1.zip", volume);
         Batch value = Samples.batch(3, 5000);
 
         try (DiskStore store = DiskStore.open(volume, "p0", identity, () -> 1, Runnable::run, () -> {}, 1 << 20);
@@ -34,11 +35,26 @@ class FrozenStoreTest {
         }
     }
 
-    private static Identity unpack(Volume volume) throws IOException {
+    @Test
+    void marks_of_version_1_are_read_from_the_meta_file_and_from_entries() throws IOException {
+        SimulatedVolume volume = new SimulatedVolume(1);
+        Identity identity = unpack("marks-1.zip", volume);
+
+        try (DiskStore store = DiskStore.open(volume, "p0", identity, () -> 1, Runnable::run, () -> {}, 1 << 20)) {
+            long end = Segments.position(2, 2 * Block.PAGE);
+            assertThat(store.marks().of(5)).isEqualTo(new Mark(5, 6, 7));
+            assertThat(store.marks().of(8)).isEqualTo(new Mark(8, 9, 10));
+            assertThat(store.marks().has(new Mark(42, 43, end))).isTrue();
+            assertThat(store.marks().has(new Mark(42, 43, end + 1))).isFalse();
+            assertThat(store.marks().isCopy()).isTrue();
+        }
+    }
+
+    private static Identity unpack(String name, Volume volume) throws IOException {
         volume.lock();
         try (volume;
-                ZipInputStream zip = new ZipInputStream(
-                        Objects.requireNonNull(FrozenStoreTest.class.getResourceAsStream("format-1.zip")))) {
+                ZipInputStream zip =
+                        new ZipInputStream(Objects.requireNonNull(FrozenStoreTest.class.getResourceAsStream(name)))) {
             assertThat(zip.getNextEntry()).hasToString("identity");
             Identity identity = Identity.read(zip.readAllBytes());
             for (ZipEntry file = zip.getNextEntry(); file != null; file = zip.getNextEntry()) {

@@ -1,0 +1,28 @@
+package dev.earshot.cli.log;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.report.Answer;
+import dev.earshot.log.LogAdmin;
+import dev.earshot.log.LogClient;
+import dev.earshot.log.LogException;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import java.nio.file.Path;
+import java.util.concurrent.CompletionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Saves a running log in a file. */
+@Command(name = "backup", description = "Save a consistent, checksummed copy of a running log.")
+final class BackupCommand extends GroupQuestion {
+    @Parameters(index = "1", paramLabel = "FILE", description = "The backup. An earlier one is replaced atomically.")
+    Path backup = Path.of("");
+
+    @Override
+    Answer ask(Console console, GroupConfig group, LogClient client) {
+        try {
+            return CheckCommand.describe(LogAdmin.backup(client, console.resolve(backup)));
+        } catch (LogException e) {
+            throw new CompletionException(e);
+        }
+    }
+}

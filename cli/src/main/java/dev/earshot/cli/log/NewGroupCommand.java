@@ -1,0 +1,88 @@
+package dev.earshot.cli.log;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.log.kv.KeyValueStore;
+import dev.earshot.cli.options.GroupFileOptions;
+import dev.earshot.cli.options.Question;
+import dev.earshot.cli.report.Answer;
+import dev.earshot.log.LogAdmin;
+import dev.earshot.log.LogClient;
+import dev.earshot.log.LogHost;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.core.RefusedException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** A command that writes the folder of a new group's first voter. */
+abstract class NewGroupCommand extends Question {
+    @Mixin
+    GroupFileOptions file = new GroupFileOptions();
+
+    abstract LogAdmin.Report write(Console console, LogAdmin admin);
+
+    @Override
+    protected final Answer answer(Console console) {
+        GroupConfig group = file.read(console);
+        leader(group).ifPresent(leader -> {
+            throw new InputException(
+                    "the group still works under " + leader
+                            + ", and a new one would end it and lose writes; a member with a new folder joins it by itself; to replace the group all the same, stop all members first");
+        });
+        LogHost.Builder builder = LogHost.builder();
+        group.code().protocol().ifPresent(name -> builder.protocol(file.protocol(console, group, name)));
+        return CheckCommand.describe(write(console, LogAdmin.of(builder, group)));
+    }
+
+    /** Empty also if this machine lacks the client's certificate. */
+    private Optional<String> leader(GroupConfig group) {
+        LogClient.Builder builder =
+                LogClient.builder().patience(Duration.ofSeconds(2)).notices(line -> {});
+        try (LogClient client =
+                (file.insecure.allowed ? builder.insecure() : builder).connect(group, KeyValueStore.LOG)) {
+            return client.status().join().leader();
+        } catch (CompletionException | RefusedException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Command(
+            name = "restore",
+            description = {
+                "Make a new group from a backup.",
+                "Run it on the machine of p0, whose folder it writes. Then start all members."
+            })
+    static final class Restore extends NewGroupCommand {
+        @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILE", description = "A backup of each log.")
+        List<Path> backups = new ArrayList<>();
+
+        @Override
+        LogAdmin.Report write(Console console, LogAdmin admin) {
+            return admin.restore(backups.stream().map(console::resolve).toArray(Path[]::new));
+        }
+    }
+
+    @Command(
+            name = "recover",
+            description = {
+                "Make a new group from one stopped survivor, after a majority is lost.",
+                "Writes that it has not seen are lost. Its old files are kept."
+            })
+    static final class Recover extends NewGroupCommand {
+        @Parameters(index = "1", paramLabel = "MEMBER", description = "The survivor: p0, p1, …")
+        String member = "";
+
+        @Override
+        LogAdmin.Report write(Console console, LogAdmin admin) {
+            return admin.recover(member, Map.of(KeyValueStore.LOG, new KeyValueStore()));
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.earshot.log.backup;
+
+import dev.earshot.log.store.Volume;
+import dev.earshot.runtime.core.RefusedException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.function.UnaryOperator;
+
+/** The client's side of a backup. The file gets its name only when it is complete, synced and checked. */
+public final class Download {
+    private static final long POLL_MILLIS = 20;
+    private static final int MOST_ATTEMPTS = 8;
+
+    private Download() {}
+
+    /**
+     * Saves a log in a file, which may replace an earlier backup and nothing else.
+     *
+     * @param member sends a request to an {@link Export}, and waits for the answer
+     */
+    public static BackupFile save(String log, Path file, UnaryOperator<byte[]> member) throws IOException {
+        Path folder = file.toAbsolutePath().getParent();
+        if (folder == null || !Files.isDirectory(folder)) {
+            throw new RefusedException("there is no folder for the backup " + file + "; create it first");
+        }
+        if (Files.exists(file) && !BackupFile.isOne(file) && !(Files.isRegularFile(file) && Files.size(file) == 0)) {
+            throw new RefusedException(file + " exists, and is no backup of a log; name another file");
+        }
+        Path draft = Files.createTempFile(folder, ".backup-", ".part");
+        try (Volume names = Volume.of(folder)) {
+            for (int attempt = 1; !fetch(log, draft, member); attempt++) {
+                if (attempt == MOST_ATTEMPTS) {
+                    throw new IOException("the connection broke " + attempt + " times");
+                }
+            }
+            BackupFile whole = BackupFile.read(draft);
+            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            names.sync();
+            return new BackupFile(file, log, whole.slot(), whole.size(), whole.checksum());
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    /** False if a piece is of another snapshot than the first, as when the client has moved to another member. */
+    private static boolean fetch(String log, Path draft, UnaryOperator<byte[]> member) throws IOException {
+        long backup = new SecureRandom().nextLong() | 1;
+        try (FileChannel channel =
+                FileChannel.open(draft, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
+
+            BackupFile first = null;
+            for (long offset = 0; first == null || offset < first.size(); ) {
+                ByteBuffer piece = await(member, Export.request(backup, offset));
+                BackupFile of = new BackupFile(draft, log, piece.getLong(), piece.getLong(), piece.getInt());
+                if (first == null) {
+                    first = of;
+                    Channels.newOutputStream(channel).write(of.header());
+                } else if (!first.equals(of)) {
+                    return false;
+                }
+                while (piece.hasRemaining()) {
+                    offset += channel.write(piece);
+                }
+            }
+            channel.force(true);
+        }
+        return true;
+    }
+
+    private static ByteBuffer await(UnaryOperator<byte[]> member, byte[] request) throws IOException {
+        byte[] answer = member.apply(request);
+        while (answer.length < Export.HEAD) {
+            try {
+                Thread.sleep(POLL_MILLIS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new IOException("it was interrupted", e);
+            }
+            answer = member.apply(request);
+        }
+        return ByteBuffer.wrap(answer);
+    }
+}
