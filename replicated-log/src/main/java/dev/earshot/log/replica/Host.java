@@ -340,6 +340,7 @@ public final class Host {
         Contact contact = byName.get(peer);
         if (contact == null) {
             contact = new Contact(peer, now);
+            contact.reachable = !guard.isHeld();
             byName.put(peer, contact);
             contacts.add(contact);
         }

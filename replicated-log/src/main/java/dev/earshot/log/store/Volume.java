@@ -22,7 +22,9 @@ public interface Volume extends Closeable {
     boolean lock() throws IOException;
 
     /** A number that a renaming of the locked folder keeps, and that most copies do not; 0 if there is none. */
-    long place();
+    default long place() {
+        return 0;
+    }
 
     /** The names of the files, sorted; none if the folder is missing. It needs no lock. */
     List<String> list() throws IOException;

@@ -40,7 +40,7 @@ final class Accidents {
         switch (accidents.canSpareOne() ? world.random.nextInt(3) : 0) {
             case 0 -> accidents.damageRunning();
             case 1 -> accidents.damageStopped();
-            default -> accidents.rollBack(world.oneIn(2));
+            default -> accidents.rollBack(world.oneIn(2) && world.observers == null);
         }
         new Recovery(world, workload).run();
     }
@@ -111,7 +111,8 @@ final class Accidents {
         }
     }
 
-    /** Nothing in an image shows its age, so the members that know stay up, or restart at once. */
+    /** Nothing in an image shows its age, so the members that know stay up, or restart at once. Its member may begin
+     * a slot again before it is refused, which no replay of observed slots allows. */
     private void rollBack(boolean isImage) {
         if (world.oneIn(2)) {
             target.crash();
