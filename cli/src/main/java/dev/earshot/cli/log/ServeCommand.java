@@ -129,7 +129,7 @@ final class ServeCommand implements Command {
                         log.stopped());
             }
         } catch (LogException e) {
-            throw new InputException(member + " has stopped: " + e.getMessage(), e);
+            throw new InputException(String.valueOf(e.getMessage()), e);
         }
         return Exit.HOLDS;
     }

@@ -9,21 +9,28 @@ import org.jspecify.annotations.Nullable;
  * @param disk the number of the sender's store
  * @param boot a random number that differs with each start of the sender
  * @param hears whether the sender hears the addressee, and its own disk makes progress
- * @param stamp missing if the sender has no folder, or speaks wire 1
+ * @param wire the version of the wire format that both members speak
+ * @param millis the sender's wall clock; 0 on wire 1
+ * @param stamp missing if the sender has no folder, and on wire 1
  */
 public record Frame(
         long disk,
         long boot,
         boolean hears,
         List<Packet> packets,
+        int wire,
+        long millis,
         @Nullable Stamp stamp) {
-    /** A frame without a stamp. */
+    /** The highest version of the wire format that this release speaks. */
+    public static final int WIRE = 2;
+
+    /** A frame of wire 1. */
     public Frame(long disk, long boot, boolean hears, List<Packet> packets) {
-        this(disk, boot, hears, packets, null);
+        this(disk, boot, hears, packets, 1, 0, null);
     }
 
-    /** The same with this stamp. */
-    public Frame stamped(@Nullable Stamp with) {
-        return new Frame(disk, boot, hears, packets, with);
+    /** What a member that speaks this version gets of it. */
+    public Frame on(int version) {
+        return version >= wire ? this : new Frame(disk, boot, hears, packets);
     }
 }

@@ -4,10 +4,12 @@ import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.BatchFormat;
 import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.Mark;
 import dev.earshot.log.data.Seat;
 import dev.earshot.log.message.Frame;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.message.Packet;
+import dev.earshot.log.message.Stamp;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.codec.ReferenceCodecs;
 import io.netty.buffer.ByteBuf;
@@ -65,10 +67,17 @@ final class FrameFormat {
     }
 
     private static ByteBuf begin(Frame frame, int bytes) {
-        return Wire.begin(Wire.FRAME, bytes)
-                .writeLong(frame.disk())
-                .writeLong(frame.boot())
-                .writeBoolean(frame.hears());
+        Stamp stamp = frame.stamp();
+        ByteBuf out = Wire.begin(frame.wire() == 1 ? Wire.FRAME : Wire.FRAME_2, bytes);
+        if (frame.wire() > 1) {
+            out.writeLong(frame.millis()).writeBoolean(stamp != null);
+        }
+        if (stamp != null) {
+            write(stamp.own(), out);
+            write(stamp.yours(), out);
+            write(stamp.checked(), out);
+        }
+        return out.writeLong(frame.disk()).writeLong(frame.boot()).writeBoolean(frame.hears());
     }
 
     /** About the bytes of a frame's first envelope, so that its buffer is seldom copied to grow. */
@@ -256,5 +265,21 @@ final class FrameFormat {
 
     static Seat seat(ByteBuffer in) {
         return new Seat(Wire.name(in), Wire.name(in), in.getLong(), Wire.choice(in, Seat.Role.values()));
+    }
+
+    private static void write(Mark mark, ByteBuf out) {
+        out.writeLong(mark.disk()).writeLong(mark.start()).writeLong(mark.position());
+    }
+
+    /** Reads the body of an envelope of wire 2, which ends with a frame of wire 1. */
+    Frame read2(ByteBuffer in) {
+        long millis = in.getLong();
+        Stamp stamp = Wire.flag(in) ? new Stamp(mark(in), mark(in), mark(in)) : null;
+        Frame rest = read(in);
+        return new Frame(rest.disk(), rest.boot(), rest.hears(), rest.packets(), 2, millis, stamp);
+    }
+
+    private static Mark mark(ByteBuffer in) {
+        return new Mark(in.getLong(), in.getLong(), in.getLong());
     }
 }

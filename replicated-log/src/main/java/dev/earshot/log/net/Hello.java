@@ -1,5 +1,6 @@
 package dev.earshot.log.net;
 
+import dev.earshot.log.message.Frame;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.identity.Identity;
 import dev.earshot.runtime.tls.Tls;
@@ -10,17 +11,18 @@ import java.nio.ByteBuffer;
  * The first envelope in each direction; see {@link Local} for its components.
  *
  * @param identity the bytes of a member's {@link Identity}; empty for a client
+ * @param version the highest that the sender and this release speak
  */
 @SuppressWarnings("ArrayRecordComponent")
-record Hello(String group, String name, String address, long timeout, byte[] identity) {
+record Hello(String group, String name, String address, long timeout, byte[] identity, int version) {
     static final int LARGEST = 2 * Identity.LARGEST;
     static final String FOREIGN = "it does not speak the protocol of a replicated log";
 
     private static final int MAGIC = 0x45534c47;
-    private static final int VERSION = 1;
+    private static final int OLDEST = 1;
 
     static Hello of(Local self, byte[] identity) {
-        return new Hello(self.group(), self.name(), self.address(), self.timeout(), identity);
+        return new Hello(self.group(), self.name(), self.address(), self.timeout(), identity, Frame.WIRE);
     }
 
     boolean isClient() {
@@ -29,7 +31,7 @@ record Hello(String group, String name, String address, long timeout, byte[] ide
 
     ByteBuf write() {
         ByteBuf out = Wire.begin(Wire.HELLO, identity.length);
-        out.writeInt(MAGIC).writeShort(VERSION).writeShort(VERSION);
+        out.writeInt(MAGIC).writeShort(OLDEST).writeShort(version);
         Wire.write(group, out);
         Wire.write(name, out);
         Wire.write(address, out);
@@ -46,12 +48,17 @@ record Hello(String group, String name, String address, long timeout, byte[] ide
         Wire.require(in.getInt() == MAGIC, FOREIGN);
         int lowest = in.getChar();
         int highest = in.getChar();
-        if (lowest > VERSION || highest < VERSION) {
+        if (lowest > Frame.WIRE || highest < OLDEST) {
             throw new RefusedException("one end speaks the versions " + lowest + " to " + highest + " of the log's wire"
-                    + " format, and the other version " + VERSION + "; upgrade the older one");
+                    + " format, and the other " + OLDEST + " to " + Frame.WIRE + "; upgrade the older one");
         }
         Hello hello = new Hello(
-                Wire.name(in), Wire.name(in), Wire.name(in), Wire.natural(in), Wire.bytes(in, Identity.LARGEST));
+                Wire.name(in),
+                Wire.name(in),
+                Wire.name(in),
+                Wire.natural(in),
+                Wire.bytes(in, Identity.LARGEST),
+                Math.min(highest, Frame.WIRE));
         in.position(in.limit());
         return hello;
     }

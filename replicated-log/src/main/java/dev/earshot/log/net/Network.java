@@ -195,7 +195,7 @@ public final class Network {
         if (link == null || !link.connection.isOpen()) {
             peer.dial();
         } else if (link.connection.hasRoom()) {
-            format.write(frame, link::send);
+            format.write(frame.on(link.connection.version()), link::send);
         }
     }
 
@@ -312,8 +312,8 @@ public final class Network {
                 peer.link = this;
             }
             if (kind != Wire.PING) {
-                Wire.require(kind == Wire.FRAME, Wire.UNKNOWN);
-                listener.receive(peer.name, format.read(in));
+                Wire.require(kind == Wire.FRAME || kind == Wire.FRAME_2, Wire.UNKNOWN);
+                listener.receive(peer.name, kind == Wire.FRAME ? format.read(in) : format.read2(in));
             }
         }
 

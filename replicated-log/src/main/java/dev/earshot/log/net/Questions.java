@@ -1,5 +1,6 @@
 package dev.earshot.log.net;
 
+import dev.earshot.log.message.Frame;
 import dev.earshot.log.session.Failure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -23,6 +24,11 @@ final class Questions {
             this.question = question;
             this.id = id;
             this.born = born;
+        }
+
+        boolean suits(Connection connection) {
+            return connection.version() > 1
+                    || (question.kind() != Question.Kind.BACKUP && question.kind() != Question.Kind.DIAGNOSIS);
         }
 
         int weight() {
@@ -60,6 +66,12 @@ final class Questions {
             askedBytes += next.weight();
             send(next, to, now);
         }
+        if (to.version() < Frame.WIRE) {
+            asked.values().stream()
+                    .filter(open -> !open.suits(to))
+                    .toList()
+                    .forEach(open -> remove(open).refused("the member runs a release before 0.5.0; upgrade it first"));
+        }
     }
 
     /** Sends those again that were last sent at least so long ago. */
@@ -73,7 +85,9 @@ final class Questions {
 
     private static void send(Open open, Connection to, long now) {
         open.sent = now;
-        to.write(ClientFormat.question(open.id, open.question.kind(), open.question.bytes()));
+        if (open.suits(to)) {
+            to.write(ClientFormat.question(open.id, open.question.kind(), open.question.bytes()));
+        }
     }
 
     /** Whether the question is open, and this is the first time that its answer is put off. */

@@ -1,5 +1,6 @@
 package dev.earshot.log.net;
 
+import dev.earshot.log.backup.Export;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Limits;
 import dev.earshot.log.data.Seat;
@@ -7,8 +8,10 @@ import dev.earshot.log.ports.Reading;
 import dev.earshot.log.replica.Replica;
 import dev.earshot.log.session.Failure;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,7 @@ final class Served implements Connection.Receiver {
     private final Network.Listener listener;
     private final Map<Key, Served> sessions;
     private final Set<Long> waiting = new HashSet<>();
+    private final Export export = new Export();
     private int waitingBytes;
     private @Nullable Key session;
 
@@ -46,6 +50,7 @@ final class Served implements Connection.Receiver {
     @Override
     public void opened() {
         connection.onClose(this::forget);
+        connection.onClose(export::close);
     }
 
     @Override
@@ -93,20 +98,22 @@ final class Served implements Connection.Receiver {
             send(new Reply.Unavailable(stopped != null ? stopped : member + " has no open log '" + log + "'"));
         } else if (kind == Question.Kind.STATUS) {
             send(new Reply.Described(id, replica.position()));
-        } else if (kind == Question.Kind.STALE) {
-            evaluate(id, replica.applied(), query);
+        } else if (kind == Question.Kind.DIAGNOSIS) {
+            send(new Reply.Value(id, replica.applied(), replica.diagnosis().getBytes(StandardCharsets.UTF_8)));
+        } else if (kind == Question.Kind.STALE || (kind == Question.Kind.BACKUP && export.continues(query))) {
+            evaluate(id, kind, replica.applied(), query);
         } else if (waitingBytes < WAITING_BYTES && waiting.add(id)) {
             waitingBytes += query.length + ClientFormat.QUERY_OVERHEAD;
-            replica.read(kind == Question.Kind.LEASE, reading(id, query));
+            replica.read(kind == Question.Kind.LEASE, reading(id, kind, query));
         }
     }
 
-    private Reading reading(long id, byte[] query) {
+    private Reading reading(long id, Question.Kind kind, byte[] query) {
         return new Reading() {
             @Override
             public void ready(long index) {
                 if (end()) {
-                    evaluate(id, index, query);
+                    evaluate(id, kind, index, query);
                 }
             }
 
@@ -124,10 +131,12 @@ final class Served implements Connection.Receiver {
         };
     }
 
-    private void evaluate(long id, long index, byte[] query) {
+    private void evaluate(long id, Question.Kind kind, long index, byte[] query) {
         Reply reply;
         try {
-            byte[] value = listener.query(log, query);
+            byte[] value = kind == Question.Kind.BACKUP
+                    ? export.answer(Objects.requireNonNull(listener.replica(log), "the log is closed"), query)
+                    : listener.query(log, query);
             reply = value.length <= Limits.ANSWERS
                     ? new Reply.Value(id, index, value)
                     : new Reply.Refused(id, "its answer has " + value.length + " bytes, and the limit is 64 MiB");

@@ -19,6 +19,7 @@ final class Wire {
     static final byte RELAY = 4;
     static final byte QUESTION = 5;
     static final byte REPLY = 6;
+    static final byte FRAME_2 = 7;
 
     static final String UNKNOWN = "an envelope is of an unknown kind";
 

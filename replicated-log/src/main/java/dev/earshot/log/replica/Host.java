@@ -312,7 +312,14 @@ public final class Host {
             contact.sentSinceTick = !packets.isEmpty();
             ports.send(
                     contact.name,
-                    new Frame(disk, boot, diskWorks && hears(contact), packets, guard.stamp(contact.name)));
+                    new Frame(
+                            disk,
+                            boot,
+                            diskWorks && hears(contact),
+                            packets,
+                            Frame.WIRE,
+                            ports.millis(),
+                            guard.stamp(contact.name)));
         }
     }
 

@@ -84,7 +84,7 @@ class NetworkTest {
     }
 
     private static byte[] hello(String name, Station at) {
-        return Samples.bytes(new Hello("shop", name, at.address, 0, IDENTITY).write());
+        return Samples.bytes(new Hello("shop", name, at.address, 0, IDENTITY, 1).write());
     }
 
     /** A member that the test plays, once the station has answered its hello. */
@@ -222,14 +222,14 @@ class NetworkTest {
 
         later.getOutputStream()
                 .write(ByteBuffer.wrap(hello("p1", p0))
-                        .putShort(9, (short) 2)
-                        .putShort(11, (short) 3)
+                        .putShort(9, (short) 3)
+                        .putShort(11, (short) 4)
                         .array());
         twin.getOutputStream().write(hello("p0", p0));
-        client.getOutputStream().write(Samples.bytes(new Hello("bank", "client", "log", 0, new byte[0]).write()));
+        client.getOutputStream().write(Samples.bytes(new Hello("bank", "client", "log", 0, new byte[0], 1).write()));
 
         assertThat(refusal(later))
-                .isEqualTo("one end speaks the versions 2 to 3 of the log's wire format, and the other version 1;"
+                .isEqualTo("one end speaks the versions 3 to 4 of the log's wire format, and the other 1 to 2;"
                         + " upgrade the older one");
         assertThat(refusal(twin)).isEqualTo("both ends are p0; give each member a name of its own");
         assertThat(refusal(client))

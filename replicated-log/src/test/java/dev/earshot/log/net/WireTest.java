@@ -8,9 +8,11 @@ import dev.earshot.log.data.Answers;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Limits;
+import dev.earshot.log.data.Mark;
 import dev.earshot.log.message.Frame;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.message.Packet;
+import dev.earshot.log.message.Stamp;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.RefusedException;
@@ -32,6 +34,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WireTest {
     private static final int HEAD = Integer.BYTES + 1;
@@ -42,6 +46,29 @@ class WireTest {
     private record Case(String name, Object value, byte[] bytes, Function<ByteBuffer, Object> reader) {}
 
     private List<Case> cases() {
+        return Stream.concat(casesOf1().stream(), casesOf2().stream()).toList();
+    }
+
+    /** What version 2 adds. */
+    private List<Case> casesOf2() {
+        List<Case> cases = new ArrayList<>();
+        Hello hello = new Hello("shop", "p0", "", 1, new byte[0], 2);
+        cases.add(new Case("hello", hello, Samples.bytes(hello.write()), Hello::read));
+        for (Stamp stamp : Arrays.asList(null, new Stamp(new Mark(21, 2, 3), new Mark(4, 5, 6), new Mark(21, 8, 9)))) {
+            Frame frame = new Frame(21, -22, true, List.of(), 2, 23, stamp);
+            cases.add(new Case("heartbeat", frame, write(frame).get(0), format::read2));
+        }
+        for (Question.Kind kind : List.of(Question.Kind.BACKUP, Question.Kind.DIAGNOSIS)) {
+            cases.add(new Case(
+                    "question",
+                    List.of(12L, kind, new byte[0]),
+                    Samples.bytes(ClientFormat.question(12, kind, new byte[0])),
+                    in -> List.of(in.getLong(), Wire.choice(in, Question.Kind.values()), Wire.bytes(in, 2))));
+        }
+        return cases;
+    }
+
+    private List<Case> casesOf1() {
         List<Case> cases = new ArrayList<>();
         for (Message message : Samples.MESSAGES) {
             Frame frame = Samples.frame(List.of(message));
@@ -50,7 +77,7 @@ class WireTest {
         }
         Frame heartbeat = new Frame(21, -22, false, List.of());
         cases.add(new Case("heartbeat", heartbeat, write(heartbeat).get(0), format::read));
-        Hello hello = new Hello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2});
+        Hello hello = new Hello("shop", "p0", "127.0.0.1:7400", 1_000_000_000, new byte[] {1, 2}, 1);
         cases.add(new Case("hello", hello, Samples.bytes(hello.write()), Hello::read));
         cases.add(new Case("relay", Samples.CHUNK, Samples.bytes(ClientFormat.relay(Samples.CHUNK)), Wire::chunk));
         byte[] query = {3, 4};
@@ -109,13 +136,16 @@ class WireTest {
         }
     }
 
-    @Test
-    void version_1_has_its_frozen_bytes() throws IOException {
-        List<String> written = cases().stream()
-                .map(each -> each.name() + " " + HexFormat.of().formatHex(each.bytes()))
-                .toList();
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void each_version_has_its_frozen_bytes(int version) throws IOException {
+        List<String> written = (version == 1 ? casesOf1() : casesOf2())
+                .stream()
+                        .map(each -> each.name() + " " + HexFormat.of().formatHex(each.bytes()))
+                        .toList();
 
-        try (InputStream frozen = Objects.requireNonNull(getClass().getResourceAsStream("/log-wire/1.txt"))) {
+        try (InputStream frozen =
+                Objects.requireNonNull(getClass().getResourceAsStream("/log-wire/" + version + ".txt"))) {
             assertThat(written)
                     .isEqualTo(new String(frozen.readAllBytes(), StandardCharsets.UTF_8)
                             .lines()
