@@ -1,6 +1,7 @@
 package dev.earshot.log;
 
 import dev.earshot.log.LogException.Reason;
+import dev.earshot.log.data.Answers;
 import dev.earshot.log.data.Change;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Limits;
@@ -221,10 +222,8 @@ public final class LogClient implements AutoCloseable {
 
         @Override
         public void answered(long index, byte[] answer) {
-            if (Caller.isOmitted(answer)) {
-                String why = "the command was applied at index " + index + ", but the answers to the commands that were"
-                        + " sent with it exceed 64 MiB, which is the limit; keep fewer of them in flight";
-                fail(new LogException(Reason.TOO_LARGE, true, why));
+            if (answer == Answers.OMITTED) {
+                fail(new LogException(Reason.TOO_LARGE, true, Answers.omitted(index)));
             } else {
                 succeed(new Result<>(answer, index));
             }
@@ -244,7 +243,9 @@ public final class LogClient implements AutoCloseable {
         @Override
         @SuppressWarnings("NullAway") // it does not follow a nullable type argument through two classes
         public void answered(long index, byte[] refusal) {
-            if (refusal.length == 0) {
+            if (refusal == Answers.OMITTED) {
+                fail(new LogException(LogException.Reason.TOO_LARGE, true, Answers.omitted(index)));
+            } else if (refusal.length == 0) {
                 succeed(null);
             } else {
                 fail(new LogException(Reason.REFUSED, false, new String(refusal, StandardCharsets.UTF_8)));

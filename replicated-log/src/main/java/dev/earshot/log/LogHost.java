@@ -116,7 +116,7 @@ public final class LogHost implements AutoCloseable {
         private Duration patience = Duration.ofSeconds(30);
         private double drift = 0.01;
         private long snapshotBytes = 64 << 20;
-        private long pendingBytes = 64 << 20;
+        private long pendingBytes = Math.min(64 << 20, Settings.shareOfHeap());
 
         @Nullable
         SlotProtocol protocol;
@@ -345,7 +345,8 @@ public final class LogHost implements AutoCloseable {
                 throw new RefusedException(
                         slots.protocol().name() + " cannot run with " + n + " members: " + constraint);
             });
-            Settings settings = new Settings(timeout.toNanos(), patience.toNanos(), drift, snapshotBytes);
+            Settings settings =
+                    new Settings(timeout.toNanos(), patience.toNanos(), drift, snapshotBytes, Settings.shareOfHeap());
             return new Setup(settings, slots, pendingBytes, notices, observers, LogException::stopped);
         }
     }

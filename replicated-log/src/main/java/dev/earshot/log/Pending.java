@@ -1,5 +1,6 @@
 package dev.earshot.log;
 
+import dev.earshot.log.data.Answers;
 import dev.earshot.log.data.Change;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.ports.Reading;
@@ -115,7 +116,11 @@ abstract class Pending<T extends @Nullable Object> extends Job<T> {
 
         @Override
         public void answered(long index, byte[] answer) {
-            succeed(new Result<>(answer, index));
+            if (answer == Answers.OMITTED) {
+                fail(new LogException(LogException.Reason.TOO_LARGE, true, Answers.omitted(index)));
+            } else {
+                succeed(new Result<>(answer, index));
+            }
         }
     }
 
@@ -132,7 +137,9 @@ abstract class Pending<T extends @Nullable Object> extends Job<T> {
         @Override
         @SuppressWarnings("NullAway") // it loses the nullness of a type argument through two superclasses
         public void answered(long index, byte[] refusal) {
-            if (refusal.length == 0) {
+            if (refusal == Answers.OMITTED) {
+                fail(new LogException(LogException.Reason.TOO_LARGE, true, Answers.omitted(index)));
+            } else if (refusal.length == 0) {
                 succeed(null);
             } else {
                 fail(new LogException(LogException.Reason.REFUSED, false, new String(refusal, StandardCharsets.UTF_8)));

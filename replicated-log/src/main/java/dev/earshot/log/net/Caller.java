@@ -66,11 +66,6 @@ public final class Caller {
         this.patience = patience;
     }
 
-    /** Whether this stands for an answer that was too large to be sent. */
-    public static boolean isOmitted(byte[] answer) {
-        return answer == ClientFormat.OMITTED;
-    }
-
     /** Takes a command, to be applied once and after those before it. */
     public void submit(Request request) {
         hasSent &= !session.isIdle();

@@ -23,9 +23,6 @@ final class ClientFormat {
     /** The bytes that a waiting query counts for beyond its length. */
     static final int QUERY_OVERHEAD = 1024;
 
-    /** This very array stands for an answer that was too large to be sent. */
-    static final byte[] OMITTED = new byte[0];
-
     private ClientFormat() {}
 
     static ByteBuf relay(Chunk chunk) {
@@ -75,7 +72,7 @@ final class ClientFormat {
         out.writeInt(answers.answers().length);
         int room = Limits.ANSWERS;
         for (byte[] answer : answers.answers()) {
-            if (answer.length > room) {
+            if (answer == Answers.OMITTED || answer.length > room) {
                 out.writeInt(-1);
             } else {
                 room -= answer.length;
@@ -88,7 +85,7 @@ final class ClientFormat {
         Answers answers =
                 new Answers(in.getLong(), Wire.natural(in), Wire.natural(in), new byte[Wire.count(in, Limits.BATCH)][]);
         for (int i = 0; i < answers.answers().length; i++) {
-            answers.answers()[i] = in.mark().getInt() == -1 ? OMITTED : Wire.bytes(in.reset(), Limits.ANSWERS);
+            answers.answers()[i] = in.mark().getInt() == -1 ? Answers.OMITTED : Wire.bytes(in.reset(), Limits.ANSWERS);
         }
         return answers;
     }

@@ -182,6 +182,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return channel.bytesBeforeUnwritable() >= BACKLOG;
     }
 
+    /** The bytes that the kernel has not taken, up to the backlog. */
+    long unsent() {
+        return BACKLOG - channel.bytesBeforeUnwritable();
+    }
+
     /** Why it has ended, for a person. */
     String failure() {
         return "the connection " + other + " ended: " + (failure.isEmpty() ? "the other end closed it" : failure);

@@ -2,6 +2,7 @@ package dev.earshot.log.net;
 
 import dev.earshot.log.data.Limits;
 import dev.earshot.log.message.Frame;
+import dev.earshot.log.ports.Settings;
 import dev.earshot.log.replica.Replica;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.core.RefusedException;
@@ -71,6 +72,7 @@ public final class Network {
     private final Map<Served.Key, Served> sessions = new HashMap<>();
     private final Set<Channel> accepted = new HashSet<>();
     private final Set<Connection> dialled = new HashSet<>();
+    private final Set<Connection> clients = new HashSet<>();
 
     /** A network that owns the socket, and accepts nothing before {@link #start}. */
     public Network(EventLoop loop, ServerSocketChannel socket, Local self, SlotProtocol protocol, Listener listener) {
@@ -159,7 +161,13 @@ public final class Network {
             throw new RefusedException(self.name() + " has " + (MOST_ACCEPTED - KEPT_FOR_MEMBERS)
                     + " connections, which is the limit for clients; let threads share a client");
         }
-        return new Served(connection, self.name(), client.address(), listener, sessions);
+        clients.add(connection);
+        connection.onClose(() -> clients.remove(connection));
+        return new Served(connection, self.name(), client.address(), listener, sessions, this::hasRoomForReplies);
+    }
+
+    private boolean hasRoomForReplies() {
+        return clients.stream().mapToLong(Connection::unsent).sum() < 2 * Settings.shareOfHeap();
     }
 
     /** A member that was added while this one lagged, or that waits to be added. */

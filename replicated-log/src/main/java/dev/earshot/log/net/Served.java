@@ -13,11 +13,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A member's end of a client's connection. What exceeds a bound is dropped, and the client repeats it. */
 final class Served implements Connection.Receiver {
     private static final int WAITING_BYTES = 8 << 20;
+    private static final int LARGE = 16 << 10;
     private static final Question.Kind[] KINDS = Question.Kind.values();
 
     private final Connection connection;
@@ -27,14 +29,27 @@ final class Served implements Connection.Receiver {
     private final Map<Key, Served> sessions;
     private final Set<Long> waiting = new HashSet<>();
     private final Export export = new Export();
+    private final BooleanSupplier hasRoom;
     private int waitingBytes;
     private @Nullable Key session;
 
     /** A session of a log. */
     record Key(String log, long session) {}
 
-    /** @param sessions the newest connection of each session at this member */
-    Served(Connection connection, String member, String log, Network.Listener listener, Map<Key, Served> sessions) {
+    /**
+     * Serves a client of this log.
+     *
+     * @param sessions the newest connection of each session at this member
+     * @param hasRoom whether the unsent replies of all clients leave room for a large one
+     */
+    Served(
+            Connection connection,
+            String member,
+            String log,
+            Network.Listener listener,
+            Map<Key, Served> sessions,
+            BooleanSupplier hasRoom) {
+        this.hasRoom = hasRoom;
         this.connection = connection;
         this.member = member;
         this.log = log;
@@ -149,9 +164,19 @@ final class Served implements Connection.Receiver {
     private void send(Reply reply) {
         Replica replica = listener.replica(log);
         Seat leader = replica == null ? null : replica.leader();
-        if (connection.hasRoom()) {
+        if (connection.hasRoom() && (size(reply) < LARGE || hasRoom.getAsBoolean())) {
             connection.sendSoon(
                     ClientFormat.reply(leader != null && leader.name().equals(member), reply));
         }
+    }
+
+    private static long size(Reply reply) {
+        long size = reply instanceof Reply.Value value ? value.bytes().length : 0;
+        if (reply instanceof Reply.Applied applied) {
+            for (byte[] answer : applied.answers().answers()) {
+                size += answer.length;
+            }
+        }
+        return size;
     }
 }

@@ -53,7 +53,7 @@ public final class Host {
     final long disk;
     final long boot;
 
-    final Tail.Pool tails = new Tail.Pool();
+    final Tail.Pool tails;
     final Pacer pacer = new Pacer();
 
     private final Map<String, Replica> replicas = new LinkedHashMap<>();
@@ -67,6 +67,9 @@ public final class Host {
 
     private final RollbackGuard guard;
     private final ScrubSchedule scrubs;
+    /** About the heap that a restart needs for the slots after the snapshots of all logs. */
+    long replayed;
+
     private long now;
     private long nextTick;
     private boolean lingers;
@@ -98,6 +101,7 @@ public final class Host {
         this.ports = ports;
         this.observer = observer;
         codecs = protocol.codecs();
+        tails = new Tail.Pool(settings.memory());
         takeover = Batch.takeover(name);
         disk = store.disk();
         guard = new RollbackGuard(store.upkeep(), this::reconnected);

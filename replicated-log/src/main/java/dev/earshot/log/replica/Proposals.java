@@ -47,7 +47,8 @@ final class Proposals {
 
     void add(Message.Submit submit) {
         Chunk chunk = submit.chunk();
-        if (bytes < MOST_BYTES && keys.add(new Key(chunk.session(), chunk.number()))) {
+        if (bytes < Math.min(MOST_BYTES, host.settings.memory())
+                && keys.add(new Key(chunk.session(), chunk.number()))) {
             chunks.add(submit);
             bytes += chunk.weight();
         }

@@ -61,7 +61,7 @@ public final class Replica {
     Replica(Host host, String log, Application application) {
         this.host = host;
         this.log = log;
-        state = new State(host.protocol, application);
+        state = new State(host.protocol, application, host.settings.memory());
         peers = new Peers(host, this::packet);
         promise = new Promise(host, state);
         window = new Window(host, this, state, peers, promise);
@@ -514,6 +514,10 @@ public final class Replica {
             window.advanced();
             progress.reseat();
             digests.applied();
+            if (!state.sessions.isWhole()) {
+                // memory is short, so the answers of several slots must not pile up
+                requests.answer();
+            }
         }
         if (state.slot > before) {
             progress.advanced();

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Takes and restores the snapshots of one log. They are written on another thread, while the log goes on. */
 final class Snapshots {
+    /** About what a slot, and each of its parts, takes on the heap at a restart beyond its weight. */
+    private static final int OBJECT_BYTES = 300;
+
     private final Host host;
     private final Replica replica;
     private final State state;
@@ -25,6 +28,7 @@ final class Snapshots {
 
     private long size;
     private long appliedSince;
+    private long replayed;
     private boolean isWriting;
     private long notBefore;
 
@@ -42,11 +46,23 @@ final class Snapshots {
 
     void applied(Batch value) {
         appliedSince += value.weight();
+        long heap = value.weight() + OBJECT_BYTES * (value.parts().size() + 1L);
+        replayed += heap;
+        host.replayed += heap;
     }
 
-    /** Takes a snapshot if the store has grown enough since the last. */
+    private void countAnew() {
+        appliedSince = 0;
+        host.replayed -= replayed;
+        replayed = 0;
+    }
+
+    /** Takes a snapshot if the store has grown enough since the last, or a restart would need too much memory. */
     void step() {
-        if (appliedSince >= interval() && host.store.isDurable()) {
+        long memory = host.settings.memory();
+        boolean isCrowded =
+                host.replayed >= memory && replayed >= memory / host.replicas().size();
+        if ((appliedSince >= interval() || isCrowded) && host.store.isDurable()) {
             take();
         }
     }
@@ -54,7 +70,7 @@ final class Snapshots {
     /** Begins a snapshot, unless the last one is sound and of this slot, or one is being written. */
     void take() {
         if (!isWriting && !state.isBlank() && (state.slot > slot || isDamaged()) && host.now() - notBefore >= 0) {
-            appliedSince = 0;
+            countAnew();
             Application.Capture capture = state.capture();
             write(state.slot, host.store.draft(replica.log, state.slot), capture, () -> {});
         }
@@ -163,7 +179,7 @@ final class Snapshots {
             state.restore(stored.content());
             slot = stored.slot();
             size = stored.size();
-            appliedSince = 0;
+            countAnew();
             return true;
         } catch (IOException e) {
             throw new UncheckedIOException(

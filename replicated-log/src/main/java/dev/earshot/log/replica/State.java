@@ -7,6 +7,7 @@ import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Part;
 import dev.earshot.log.ports.Application;
+import dev.earshot.log.ports.Settings;
 import dev.earshot.log.repair.Lineage;
 import dev.earshot.log.session.SessionTable;
 import dev.earshot.log.slot.SlotProtocol;
@@ -35,7 +36,7 @@ public final class State {
     private static final byte[] EMPTY = {};
 
     final Membership membership;
-    final SessionTable sessions = new SessionTable();
+    final SessionTable sessions;
     private final SlotProtocol protocol;
     private final Application application;
 
@@ -52,6 +53,11 @@ public final class State {
     private long answersHash;
 
     State(SlotProtocol protocol, Application application) {
+        this(protocol, application, Settings.shareOfHeap());
+    }
+
+    State(SlotProtocol protocol, Application application, long memory) {
+        this.sessions = new SessionTable(memory);
         this.membership = new Membership(protocol);
         this.protocol = protocol;
         this.application = application;
@@ -99,20 +105,16 @@ public final class State {
     }
 
     private Answers execute(Chunk chunk) {
-        byte[][] commands = chunk.commands();
-        Answers answers = new Answers(chunk.session(), chunk.number(), index + 1, new byte[commands.length][]);
-        for (int i = 0; i < commands.length; i++) {
+        return sessions.apply(chunk, slot, index + 1, bytes -> {
             byte[] answer = switch (chunk.kind()) {
-                case COMMAND -> command(commands[i]);
-                case CHANGE -> change(commands[i]);
+                case COMMAND -> command(bytes);
+                case CHANGE -> change(bytes);
                 case BARRIER -> EMPTY;
             };
             index++;
             answersHash = (answersHash + hash(answer)) * 0x9E3779B97F4A7C15L + 1;
-            answers.answers()[i] = answer;
-        }
-        sessions.applied(chunk, slot, answers);
-        return answers;
+            return answer;
+        });
     }
 
     private byte[] command(byte[] command) {

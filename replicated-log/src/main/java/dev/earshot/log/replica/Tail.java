@@ -21,6 +21,11 @@ final class Tail {
         private final List<Tail> tails = new ArrayList<>();
         private long most = MOST_OF_ALL_LOGS;
         private long heap;
+        private final long memory;
+
+        Pool(long memory) {
+            this.memory = memory;
+        }
     }
 
     private final Pool pool;
@@ -49,7 +54,7 @@ final class Tail {
             drop(1);
         }
         pool.most = Math.max(pool.most, most);
-        while (pool.heap > pool.most) {
+        while (pool.heap > Math.min(pool.most, pool.memory)) {
             pool.tails.forEach(tail -> tail.drop((tail.values.size() + 1) / 2));
         }
     }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions as the log knows them. The table is part of the replicated state, and of each snapshot. */
@@ -29,8 +30,11 @@ public final class SessionTable {
         EVICTED
     }
 
+    /** An answer of this size is given in any case. A batch has too few of them to matter. */
+    private static final int SMALL = 256;
+
     private static final class Known {
-        final ArrayDeque<Answers> unacknowledged = new ArrayDeque<>();
+        final ArrayDeque<KeptAnswers> unacknowledged = new ArrayDeque<>();
         long number;
         long slot;
     }
@@ -40,7 +44,7 @@ public final class SessionTable {
         void writeTo(DataOutputStream out) throws IOException;
     }
 
-    private record Frozen(long id, long number, long slot, List<Answers> answers) {}
+    private record Frozen(long id, long number, long slot, List<KeptAnswers> answers) {}
 
     /** In the order of their last applied chunks. */
     private final Map<Long, Known> sessions = new LinkedHashMap<>();
@@ -49,6 +53,21 @@ public final class SessionTable {
     private long evictedThrough = -1;
 
     private long bytes;
+
+    /** The weight of the answers that this member keeps, and its bound. Neither affects the replicated state. */
+    private long held;
+
+    private final long memory;
+
+    /** A table that keeps about so many bytes of answers. */
+    public SessionTable(long memory) {
+        this.memory = memory;
+    }
+
+    /** Whether it has all answers, as snapshots of format 1 must. */
+    public boolean isWhole() {
+        return held == bytes;
+    }
 
     /** Judges a chunk, and changes nothing. */
     public Verdict judge(Chunk chunk) {
@@ -64,42 +83,80 @@ public final class SessionTable {
     public @Nullable Answers answersTo(Chunk chunk) {
         Known known = sessions.get(chunk.session());
         if (known != null) {
-            for (Answers answers : known.unacknowledged) {
+            for (KeptAnswers answers : known.unacknowledged) {
                 if (answers.number() == chunk.number()) {
-                    return answers;
+                    return answers.of(chunk.session());
                 }
             }
         }
         return null;
     }
 
-    /** Notes that the next chunk of a session was applied in this slot. */
-    public void applied(Chunk chunk, long slot, Answers answers) {
+    /**
+     * Applies the next chunk of a session in this slot.
+     *
+     * @param index that of its first command
+     * @param machine answers each command in turn
+     */
+    public Answers apply(Chunk chunk, long slot, long index, UnaryOperator<byte[]> machine) {
         Known known = Objects.requireNonNullElseGet(sessions.remove(chunk.session()), Known::new);
         while (!known.unacknowledged.isEmpty()
                 && known.unacknowledged.getFirst().number() <= chunk.acknowledged()) {
-            bytes -= weight(known.unacknowledged.removeFirst());
+            count(known.unacknowledged.removeFirst(), -1);
         }
         known.number = chunk.number();
         known.slot = slot;
+        KeptAnswers answers = execute(chunk, slot, index, machine);
         known.unacknowledged.add(answers);
-        bytes += weight(answers);
+        count(answers, 1);
         sessions.put(chunk.session(), known);
         while (sessions.size() > Limits.SESSIONS || (bytes > Limits.ANSWERS && sessions.size() > 1)) {
             Iterator<Known> oldest = sessions.values().iterator();
             Known evicted = oldest.next();
             oldest.remove();
             evictedThrough = evicted.slot;
-            evicted.unacknowledged.forEach(each -> bytes -= weight(each));
+            evicted.unacknowledged.forEach(each -> count(each, -1));
         }
+        return answers.of(chunk.session());
     }
 
-    private static long weight(Answers answers) {
+    private KeptAnswers execute(Chunk chunk, long slot, long index, UnaryOperator<byte[]> machine) {
+        byte[][] answers = new byte[chunk.commands().length][];
         long weight = 0;
-        for (byte[] answer : answers.answers()) {
-            weight += answer.length + Limits.OVERHEAD;
+        long kept = 0;
+        boolean mayShed = true;
+        for (int i = 0; i < answers.length; i++) {
+            byte[] answer = machine.apply(chunk.commands()[i]);
+            long own = answer.length + (long) Limits.OVERHEAD;
+            if (mayShed && held + kept + own > memory) {
+                mayShed = shed(slot, memory / 2 - kept - own);
+            }
+            boolean fits = held + kept + own <= memory || answer.length <= SMALL || held + kept == 0;
+            answers[i] = fits ? answer : Answers.OMITTED;
+            weight += own;
+            kept += fits ? own : 0;
         }
-        return weight;
+        return new KeptAnswers(chunk.number(), index, answers.length, weight, kept, answers);
+    }
+
+    /** Drops the answers of sessions that were last used before the slot, down to this weight, and says whether it got there. */
+    private boolean shed(long slot, long most) {
+        for (Known known : sessions.values()) {
+            if (held <= most || known.slot == slot) {
+                break;
+            }
+            for (int left = known.unacknowledged.size(); left > 0; left--) {
+                KeptAnswers answers = known.unacknowledged.removeFirst();
+                held -= answers.held();
+                known.unacknowledged.add(answers.shed());
+            }
+        }
+        return held <= most;
+    }
+
+    private void count(KeptAnswers answers, long sign) {
+        bytes += sign * answers.weight();
+        held += sign * answers.held();
     }
 
     /** Captures the table, for another thread to write. */
@@ -121,14 +178,8 @@ public final class SessionTable {
         out.writeLong(session.number());
         out.writeLong(session.slot());
         out.writeInt(session.answers().size());
-        for (Answers answers : session.answers()) {
-            out.writeLong(answers.number());
-            out.writeLong(answers.index());
-            out.writeInt(answers.answers().length);
-            for (byte[] answer : answers.answers()) {
-                out.writeInt(answer.length);
-                out.write(answer);
-            }
+        for (KeptAnswers answers : session.answers()) {
+            answers.write(out);
         }
     }
 
@@ -136,6 +187,7 @@ public final class SessionTable {
     public void restore(DataInputStream in) throws IOException {
         sessions.clear();
         bytes = 0;
+        held = 0;
         evictedThrough = in.readLong();
         for (int left = in.readInt(); left > 0; left--) {
             long id = in.readLong();
@@ -143,12 +195,9 @@ public final class SessionTable {
             known.number = in.readLong();
             known.slot = in.readLong();
             for (int chunks = in.readInt(); chunks > 0; chunks--) {
-                Answers answers = new Answers(id, in.readLong(), in.readLong(), new byte[in.readInt()][]);
-                for (int i = 0; i < answers.answers().length; i++) {
-                    answers.answers()[i] = in.readNBytes(in.readInt());
-                }
+                KeptAnswers answers = KeptAnswers.read(in, memory - held);
                 known.unacknowledged.add(answers);
-                bytes += weight(answers);
+                count(answers, 1);
             }
             sessions.put(id, known);
         }

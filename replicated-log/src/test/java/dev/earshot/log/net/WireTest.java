@@ -254,7 +254,7 @@ class WireTest {
                 .answers()
                 .answers();
 
-        assertThat(Stream.of(read).map(answer -> Caller.isOmitted(answer) ? -1 : answer.length))
+        assertThat(Stream.of(read).map(answer -> answer == Answers.OMITTED ? -1 : answer.length))
                 .containsExactly(large.length, -1, 0, 1);
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class TailTest {
     private static final long MOST = 128 << 20;
 
-    private final Tail.Pool pool = new Tail.Pool();
+    private final Tail.Pool pool = new Tail.Pool(Long.MAX_VALUE);
 
     @Test
     void idle_logs_give_way_to_a_busy_one() {
