@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class Caller {
     private static final int TICKS_PER_TIMEOUT = 8;
 
+    /** The bytes that a slow link carries to a member, and on to the others, in a timeout. */
+    private static final int SLOW_LINK = 1 << 17;
+
     private final EventLoop loop;
     private final Local self;
     private final List<Address> seeds;
@@ -145,16 +148,23 @@ public final class Caller {
     }
 
     private void retry(Contact contact, long now) {
-        long stalled = session.isIdle() ? 0 : now - session.since();
-        long silence = Math.max(stalled, questions.isIdle() ? 0 : now - questions.since());
+        // what may still be under way, in either direction, is not sent or asked for again
+        long transit = (long) Math.min(patience / 4.0, (double) timeout * (double) session.unanswered() / SLOW_LINK);
+        long quiet = now - contact.arrivingAt;
+        long stalled = session.isIdle() ? 0 : Math.min(quiet, now - session.since() - transit);
+        long silence = Math.max(stalled, questions.isIdle() ? 0 : Math.min(quiet, now - questions.since() - transit));
         if (contact.connection.isFlushed()) {
-            if (!contact.leads || contact.position == null || silence > timeout / TICKS_PER_TIMEOUT) {
+            if (!contact.leads
+                    || contact.position == null
+                    || Math.max(silence, transit) > timeout / TICKS_PER_TIMEOUT) {
                 contact.poll();
             }
             if (Math.min(stalled, now - repeatedAt) >= timeout / 2) {
                 contact.repeat();
             }
-            questions.repeat(contact.connection, now, timeout / 2);
+            if (quiet >= timeout / 2) {
+                questions.repeat(contact.connection, now, timeout / 2);
+            }
             contact.connection.flush();
         }
         // the wait grows, or a slow link would never finish a large chunk
@@ -219,6 +229,10 @@ public final class Caller {
         final Connection connection;
         String name = "";
         boolean leads;
+
+        /** When a part of a reply came last. */
+        long arrivingAt = System.nanoTime() - patience;
+
         /** Chunks wait for a position that names the members, and whose slot a new session may begin with. */
         private @Nullable Position position;
 
@@ -342,6 +356,11 @@ public final class Caller {
                         .answered(id, Question.OfPosition.class, now)
                         .ifPresent(status -> status.answered(name, latest));
             }
+        }
+
+        @Override
+        public void arriving() {
+            arrivingAt = System.nanoTime();
         }
 
         @Override

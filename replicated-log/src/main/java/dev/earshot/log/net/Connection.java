@@ -63,6 +63,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
         /** Reads the body of an envelope or ping, which is valid during the call. */
         void receive(byte kind, ByteBuffer in);
 
+        /** A part of an envelope has come. */
+        default void arriving() {}
+
         /** A burst of envelopes has ended. */
         default void drained() {}
 
@@ -252,7 +255,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object read) {
         silentTicks = 0;
         inbound.add((ByteBuf) read);
-        inbound.awaits(takeEnvelopes(inbound.bytes()));
+        int missing = takeEnvelopes(inbound.bytes());
+        inbound.awaits(missing);
+        if (missing > 0 && receiver != null) {
+            receiver.arriving();
+        }
     }
 
     @Override

@@ -47,6 +47,9 @@ public final class Network {
     public interface Listener {
         void receive(String from, Frame frame);
 
+        /** A part of a frame has come. */
+        default void arriving(String from) {}
+
         /** A connection to the peer is up. */
         void reconnected(String peer);
 
@@ -323,6 +326,11 @@ public final class Network {
                 Wire.require(kind == Wire.FRAME || kind == Wire.FRAME_2, Wire.UNKNOWN);
                 listener.receive(peer.name, kind == Wire.FRAME ? format.read(in) : format.read2(in));
             }
+        }
+
+        @Override
+        public void arriving() {
+            listener.arriving(peer.name);
         }
 
         @Override

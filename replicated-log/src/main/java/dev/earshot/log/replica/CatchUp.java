@@ -90,7 +90,7 @@ final class CatchUp {
                 || (source == asked && host.now() - askedAt < wait)) {
             return;
         }
-        unanswered = source == asked ? unanswered + 1 : 0;
+        unanswered = source == asked && !source.contact.transit.isSlow(host.now()) ? unanswered + 1 : 0;
         if (unanswered > MOST_UNANSWERED) {
             unanswered = 0;
             source = after(source);

@@ -1,12 +1,14 @@
 package dev.earshot.log.replica;
 
 import dev.earshot.log.message.Packet;
+import dev.earshot.log.transit.Transit;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Another member, as all logs of a host see it: whether it is reachable, and what waits to be sent to it. */
 final class Contact {
     final String name;
+    final Transit transit;
 
     /** The logs that have messages for it. */
     final List<Peer> pending = new ArrayList<>();
@@ -32,7 +34,8 @@ final class Contact {
     /** The weight of the decisions that wait for a frame to it. */
     long lingering;
 
-    Contact(String name, long now) {
+    Contact(String name, Transit transit, long now) {
+        this.transit = transit;
         this.name = name;
         this.heardAt = now;
     }

@@ -13,6 +13,7 @@ import dev.earshot.log.slot.SlotObserver;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.Entry;
 import dev.earshot.log.store.Store;
+import dev.earshot.log.transit.Transit;
 import dev.earshot.runtime.codec.ReferenceCodecs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -165,6 +166,7 @@ public final class Host {
         contact.disk = frame.disk();
         contact.boot = frame.boot();
         contact.heardAt = now;
+        contact.transit.received(true, now);
         boolean reachable = frame.hears() && !guard.isHeld();
         if (restarted || contact.reachable != reachable) {
             changed(contact, reachable);
@@ -174,11 +176,23 @@ public final class Host {
         }
         for (Packet packet : frame.packets()) {
             Replica replica = replicas.get(packet.log());
-            if ((replica == null || !replica.receive(contact, packet))
+            if (replica == null && packet.messages().equals(ABSENT)) {
+                contact.transit.absent(packet.log(), now);
+            } else if ((replica == null || !replica.receive(contact, packet))
                     && !packet.messages().equals(ABSENT)) {
                 contact.refusals.add(new Packet(packet.log(), 0, -1, 0, 0, 0, ABSENT));
                 contact.urgent = true;
             }
+        }
+    }
+
+    /** A part of a frame has come, so its sender lives. */
+    public void arriving(String from) {
+        Contact contact = byName.get(from);
+        if (contact != null) {
+            readClock();
+            contact.heardAt = now;
+            contact.transit.received(false, now);
         }
     }
 
@@ -192,6 +206,7 @@ public final class Host {
             ports.inform(contact.name + (reachable ? " is reachable" : hears(contact) ? DEAF : " is unreachable"));
         }
         contact.reachable = reachable;
+        contact.transit.reset(now);
         contact.urgent |= reachable;
         replicas.values().forEach(replica -> replica.contactChanged(contact));
     }
@@ -257,6 +272,7 @@ public final class Host {
             }
             contact.urgent |= !contact.sentSinceTick && (contact.seats > 0 || hears(contact));
             contact.sentSinceTick = false;
+            contact.urgent |= contact.reachable && contact.transit.tick(now);
         }
         for (String log : store.overdue()) {
             Replica replica = replicas.get(log);
@@ -309,6 +325,7 @@ public final class Host {
             if (guard.isHeld()) {
                 packets.clear();
             }
+            contact.transit.follow(packets);
             contact.refusals.clear();
             contact.pending.clear();
             contact.urgent = false;
@@ -350,7 +367,7 @@ public final class Host {
     Contact contact(String peer) {
         Contact contact = byName.get(peer);
         if (contact == null) {
-            contact = new Contact(peer, now);
+            contact = new Contact(peer, new Transit(settings, boot, now), now);
             contact.reachable = !guard.isHeld();
             byName.put(peer, contact);
             contacts.add(contact);

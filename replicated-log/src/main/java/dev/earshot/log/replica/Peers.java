@@ -4,6 +4,7 @@ import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.Limits;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.message.Packet;
+import dev.earshot.log.transit.Transit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,11 +75,43 @@ final class Peers {
             held.add(new Held(to, message, ticket, mayWait));
             return;
         }
+        if (weight(message) >= Transit.LARGE && !to.contact.transit.admits(this, message, host.now())) {
+            return;
+        }
         if (to.outbox.isEmpty()) {
             to.contact.pending.add(to);
         }
         to.outbox.add(message);
         host.posted(to.contact, mayWait && to.eagerUntil - host.now() <= 0);
+    }
+
+    private long weight(Message message) {
+        if (message instanceof Message.Said said) {
+            return weight(said);
+        } else if (message instanceof Message.Submit submit) {
+            return submit.chunk().weight();
+        } else if (message instanceof Message.Decided decided) {
+            return decided.value().weight();
+        } else if (message instanceof Message.Offer offer) {
+            return offer.input().weight();
+        }
+        return message instanceof Message.Piece piece ? piece.bytes().length : 0;
+    }
+
+    private long weight(Message.Said said) {
+        if (said.payload() instanceof Batch value) {
+            return value.weight();
+        } else if (said.payload() instanceof Boolean) {
+            return 0;
+        }
+        List<Batch> values = new ArrayList<>();
+        long bytes = host.codecs.writeMessage(said.round(), said.payload(), values).length;
+        return bytes + values.stream().mapToLong(Batch::weight).sum();
+    }
+
+    /** Whether the link to a member is busy with something large, so that a missing answer says nothing. */
+    boolean isAnySlow() {
+        return all.stream().anyMatch(peer -> peer.contact.transit.isSlow(host.now()));
     }
 
     /** Sends to all members that are reachable. */

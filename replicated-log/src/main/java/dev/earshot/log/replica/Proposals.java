@@ -26,11 +26,17 @@ final class Proposals {
 
     private record Key(long session, long number) {}
 
+    private record Proposed(long slot, Key key) {}
+
     private final Host host;
     private final Election election;
     private final ArrayDeque<Message.Submit> chunks = new ArrayDeque<>();
     private final Set<Key> keys = new HashSet<>();
     private final Set<Part.Seated> seated = new LinkedHashSet<>();
+
+    /** Chunks in undecided slots keep their keys, so that a repeat takes no second slot. */
+    private final ArrayDeque<Proposed> proposed = new ArrayDeque<>();
+
     private long bytes;
     private long nonce;
     private long dueAt;
@@ -74,13 +80,23 @@ final class Proposals {
         return fills;
     }
 
-    /** The next batch, which is empty if nothing waits. */
-    Batch take() {
+    /** The slots up to this one are applied. */
+    void applied(long slot) {
+        while (!proposed.isEmpty() && proposed.getFirst().slot() <= slot) {
+            keys.remove(proposed.removeFirst().key());
+        }
+    }
+
+    /** The batch for the slot, which is empty if nothing waits. */
+    Batch take(long slot) {
         List<Part> parts = new ArrayList<>(seated);
         seated.clear();
         dueAt = host.now() + Math.min(PACE, host.settings.retry() / 16);
         for (long least = bytes - Limits.BATCH; bytes > least && !chunks.isEmpty(); ) {
-            parts.add(election.vetted(remove().chunk()));
+            Chunk chunk = chunks.removeFirst().chunk();
+            bytes -= chunk.weight();
+            proposed.add(new Proposed(slot, new Key(chunk.session(), chunk.number())));
+            parts.add(election.vetted(chunk));
         }
         return new Batch(host.ports.millis(), nonce++, host.name, parts);
     }

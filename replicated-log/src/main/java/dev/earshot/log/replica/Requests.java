@@ -103,6 +103,7 @@ final class Requests {
      */
     void send(boolean isBehind) {
         Seat leader = state.membership.latest().voters().get(0);
+        proposals.applied(election.isSelf(leader) && election.isAble(leader) ? state.slot : Long.MAX_VALUE);
         Seat able = election.isAble(leader) ? leader : null;
         if (able != null && !able.equals(sentTo)) {
             repeat();
@@ -139,6 +140,9 @@ final class Requests {
 
     /** Takes a chunk from another member. One that is meant for the leader is dropped if this member is not that. */
     void received(Message.Submit submit) {
+        if (state.sessions.judge(submit.chunk()) == SessionTable.Verdict.REPEATED) {
+            return;
+        }
         String leader = state.membership.latest().config().leader();
         Message.Submit relayed = new Message.Submit(submit.chunk(), true);
         if (submit.relayed() || leader.equals(host.name)) {

@@ -41,6 +41,7 @@ final class Window {
         boolean isDriven;
         int timeouts;
         long dueAt;
+        long drivenAt;
 
         /** Of this member's proposal. */
         long weight;
@@ -301,7 +302,7 @@ final class Window {
             return;
         }
         if (process == null && mayPropose) {
-            Batch value = proposals.take();
+            Batch value = proposals.take(open.number);
             open.weight = value.weight();
             host.pacer.proposed(open.weight);
             begin(open).propose(value, host.takeover, open.number <= forgettableThrough);
@@ -312,11 +313,14 @@ final class Window {
         } else if (!open.isDriven) {
             process.takeOver();
         } else if (host.now() - open.dueAt >= 0) {
-            open.timeouts++;
+            // a new phase would send the value again, so a slow link gets up to half the patience
+            boolean waits = peers.isAnySlow() && host.now() - open.drivenAt < host.settings.patience() / 2;
+            open.timeouts = waits ? 1 : open.timeouts + 1;
             process.timedOut(open.timeouts > 1 && open.timeouts % 2 == 1);
         } else {
             return;
         }
+        open.drivenAt = open.isDriven ? open.drivenAt : host.now();
         open.isDriven = true;
         // a repeat must not add to the load of a link or disk that is still busy with the first copy
         long transit = host.settings.timeout() / Limits.COMMAND * open.weight;

@@ -62,6 +62,11 @@ public final class Session {
         return since;
     }
 
+    /** The weight of the chunks that have no answer. */
+    public long unanswered() {
+        return sentBytes;
+    }
+
     /** Takes a request. */
     public void add(Request request, long now) {
         if (isIdle()) {

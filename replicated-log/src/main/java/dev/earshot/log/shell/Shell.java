@@ -388,6 +388,11 @@ public final class Shell implements Ports, Network.Listener {
     }
 
     @Override
+    public void arriving(String from) {
+        host.arriving(from);
+    }
+
+    @Override
     public void reconnected(String peer) {
         guarded(() -> host.reconnected(peer));
         wake();

@@ -19,6 +19,10 @@ public enum Check {
     NO_FAILURE,
     /** After healing, each member answers and catches up. No host spins. */
     PROGRESS,
+    /** A large write crosses slow links about once. */
+    BANDWIDTH,
+    /** Answers, the kept tail and a replay stay within the memory. */
+    MEMORY,
     /** An idle log sends nothing. */
     SILENCE,
     /** One paused member, stalled disk or one-way partition changes the leader once at most, if it involves it. */

@@ -20,6 +20,9 @@ final class KeyValues implements Application {
     private long millis;
     private long chain;
 
+    /** Of the commands with a negative number, which change nothing and ask for an answer of that length. */
+    long idleBytes;
+
     KeyValues(World world, Ledger ledger, Member member) {
         this.world = world;
         this.ledger = ledger;
@@ -44,6 +47,10 @@ final class KeyValues implements Application {
 
     @Override
     public byte[] apply(byte[] bytes) {
+        if (Command.numberIn(bytes) < 0) {
+            idleBytes += bytes.length;
+            return new byte[-Command.numberIn(bytes)];
+        }
         Command command = ledger.command(Command.numberIn(bytes));
         String key = command.call().key();
         Call.Effect effect = command.call().on(values.get(key));

@@ -1,8 +1,10 @@
 package dev.earshot.log.simulation;
 
+import dev.earshot.log.data.Batch;
 import dev.earshot.log.message.Frame;
 import dev.earshot.log.message.Message;
 import dev.earshot.log.message.Packet;
+import dev.earshot.log.transit.Transit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -19,6 +21,11 @@ final class Links {
     private final int odds;
     /** Whether a cut link delivers its frames when it is mended, as TCP does after a short outage. */
     private final boolean holds;
+
+    /** The time that a byte takes on each link, and the bytes of commands since that is limited. */
+    long nanosPerByte;
+
+    long carried;
 
     private long lastPacket;
     private String lastSender = "";
@@ -96,12 +103,34 @@ final class Links {
         } else if (world.oneIn(odds)) {
             delay += world.between(Scenario.MILLI, Scenario.TIMEOUT / 4);
         }
+        long bytes = nanosPerByte == 0
+                ? 0
+                : frame.packets().stream()
+                        .flatMap(it -> it.messages().stream())
+                        .mapToLong(Links::bytes)
+                        .sum();
+        for (long part = 0; part < bytes * nanosPerByte; part += 50 * Scenario.MILLI) {
+            world.time.after(delay + part, () -> to.member().arriving(from.name));
+        }
+        carried += bytes;
+        delay += bytes * nanosPerByte;
         if (now + delay < lastArrival[from.number][to.number]) {
             world.count(Event.FRAME_OVERTAKEN);
         } else {
             lastArrival[from.number][to.number] = now + delay;
         }
         world.time.after(delay, () -> to.receive(from, frame));
+    }
+
+    private static long bytes(Message message) {
+        if (message instanceof Message.Said said) {
+            return said.payload() instanceof Batch batch ? batch.weight() : 0;
+        } else if (message instanceof Message.Decided decided) {
+            return decided.value().weight();
+        } else if (message instanceof Message.Piece piece) {
+            return piece.bytes().length;
+        }
+        return message instanceof Message.Submit submit ? submit.chunk().weight() : 0;
     }
 
     private boolean strikes(Fault fault) {
@@ -111,6 +140,9 @@ final class Links {
     private void inspect(Machine from, Machine to, Frame frame) {
         world.trace(from.name, () -> "-> " + to + " " + Wording.of(frame.packets()));
         for (Packet packet : frame.packets()) {
+            if (Transit.isEcho(packet)) {
+                continue;
+            }
             Ledger ledger = world.ledger(packet.log());
             ledger.founded(from.name, packet.lineage());
             if (!ledger.outsiders.contains(from) && !ledger.outsiders.contains(to)) {

@@ -113,6 +113,10 @@ final class Member implements Ports, SlotObserver {
         return states.get(ledger.log);
     }
 
+    void arriving(String from) {
+        run(() -> host.arriving(from));
+    }
+
     void receive(String from, Frame frame) {
         if (world.time.now() >= suspendedAt) {
             return;

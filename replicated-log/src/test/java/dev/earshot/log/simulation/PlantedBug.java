@@ -34,6 +34,12 @@ enum PlantedBug {
     ROLLBACK_UNNOTICED(Check.DURABILITY, "repair/RollbackGuard", "if (!marks.has(mine))", "if (mine.position() < 0)"),
     COPY_VOTES_AT_ONCE(Check.LINEARIZABILITY, "repair/RollbackGuard", "upkeep.marks().isCopy()", "false"),
     DAMAGED_SEGMENT_KEPT(Check.DURABILITY, "store/Segments", "|| finished.get(i).isDamaged", ""),
+    PARTS_OF_FRAMES_IGNORED(
+            Check.BANDWIDTH, "replica/Host", "Contact contact = byName.get(from);", "Contact contact = null;"),
+    SENT_AGAIN_UNDER_WAY(Check.BANDWIDTH, "transit/Transit", "return isNew;", "return true;"),
+    ALL_ANSWERS_KEPT(Check.MEMORY, "session/SessionTable", "this.memory = memory;", "this.memory = Long.MAX_VALUE;"),
+    WHOLE_TAIL_KEPT(Check.MEMORY, "replica/Tail", "this.memory = memory;", "this.memory = Long.MAX_VALUE;"),
+    LONG_REPLAY(Check.MEMORY, "replica/Snapshots", "|| isCrowded", ""),
     LEADER_NEVER_RESTS(Check.SILENCE, "replica/Progress", "peer.commit != state.slot;", "true;"),
     NO_CANVASS(
             Check.STABLE_LEADER, "replica/Election", "supporters.size() >= state.membership.head().majority()", "true"),

@@ -73,7 +73,8 @@ record Scenario(
                         TIMEOUT,
                         pick(random, 2, 5, 8) * TIMEOUT,
                         pick(random, 1, 1, 30) / 100.0,
-                        large ? 1 << 20 : pick(random, 100, 600, 2000, 1 << 20)),
+                        large ? 1 << 20 : pick(random, 100, 600, 2000, 1 << 20),
+                        seed % 3 == 0 && !faults.contains(Fault.SESSION_FLOOD) && !large ? Scarcity.MEMORY : 1L << 40),
                 brief
                         ? random.nextLong(TIMEOUT / 4, 2 * TIMEOUT)
                         : (random.nextInt(80) == 0 ? random.nextInt(10, 30) : random.nextInt(2, 5)) * TIMEOUT,

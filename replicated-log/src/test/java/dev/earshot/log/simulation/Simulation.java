@@ -85,6 +85,7 @@ public final class Simulation {
             recovery.runWithout(spared);
         }
         recovery.run();
+        Scarcity.strike(world, workload);
         Accidents.strike(world, workload);
     }
 
