@@ -16,8 +16,7 @@ class SimulationTest {
     private static void run(LongStream seeds, Coverage coverage) {
         seeds.forEach(seed -> Simulation.run(seed, coverage, null).ifPresent(violation -> {
             throw new AssertionError(
-                    "seed " + seed + " violates " + violation.getMessage()
-                            + "; docs/simulation-testing.md says how to replay it",
+                    "seed " + seed + " violates " + violation.getMessage() + "; docs/testing.md says how to replay it",
                     violation);
         }));
     }

@@ -1,2 +1,2 @@
-/** Deterministic simulation of whole members under faults; see docs/simulation-testing.md. */
+/** Deterministic simulation of whole members under faults; see docs/testing.md. */
 package dev.earshot.protocols.simulation;
