@@ -31,7 +31,10 @@ spec:
             - sh
             - -c
             - |
-              earshot/bin/earshot experiment study.yaml --out results --shard "$JOB_COMPLETION_INDEX/16" --threads 2
+              # the shell is process 1, and has to pass the pod's SIGTERM on
+              trap 'kill $!; wait; exit 143' TERM
+              earshot/bin/earshot experiment study.yaml --out results --shard "$JOB_COMPLETION_INDEX/16" --threads 2 &
+              wait $!
               status=$?
               # 1 means that the shard is complete and has a counterexample, which the merge reports
               [ "$status" -eq 1 ] || exit "$status"

@@ -90,6 +90,21 @@ class ClusterScriptsTest {
                 merge.stream().skip(1).toArray(String[]::new));
     }
 
+    @Test
+    void a_pod_passes_sigterm_on_and_waits_for_its_shard() throws Exception {
+        Files.writeString(volume.resolve("earshot/bin/earshot"), """
+                #!/bin/sh
+                trap 'touch stopped; exit 143' TERM
+                kill "$PPID"
+                while kill -0 "$PPID"; do :; done
+                """);
+        Object job = new Yaml().load(Files.readString(DOCS.resolve("study-job.yaml")));
+
+        assertThat(started(command(job), "JOB_COMPLETION_INDEX", 0, 0).waitFor())
+                .isEqualTo(143);
+        assertThat(volume.resolve("stopped")).exists();
+    }
+
     private static List<String> command(Object job) {
         Object container = ((List<?>) at(job, "spec", "template", "spec", "containers")).get(0);
         return ((List<?>) at(container, "command"))
