@@ -35,6 +35,16 @@ public final class Internals {
                 .isPresent();
     }
 
+    /** The time that the log would give a command now. Other threads than the host's wait for its current step. */
+    public static long millis(ReplicatedLog<?> log) {
+        return log.shell.loop().call(log.open.replica().clock()::millis);
+    }
+
+    /** How many milliseconds that time is ahead of the members' clocks. */
+    public static long skew(ReplicatedLog<?> log) {
+        return log.shell.loop().call(log.open.replica().clock()::skew);
+    }
+
     /** The thread of a host. It takes NIO channels, unless the host is of a local group. */
     public static EventLoop loop(LogHost host) {
         return host.shell.loop().events();

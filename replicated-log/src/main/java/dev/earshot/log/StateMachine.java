@@ -24,7 +24,7 @@ public interface StateMachine {
      * Takes the time in the log, before the commands of each slot in which it has grown, and before {@link #restore}.
      * It is the same at all members and never falls.
      *
-     * @param millis since 1970, by the clock of the slot's proposer
+     * @param millis since 1970, by the clocks of a majority; if those were set back, it runs on ahead of them
      */
     default void advance(long millis) {}
 

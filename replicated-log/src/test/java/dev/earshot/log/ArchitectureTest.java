@@ -15,7 +15,8 @@ import dev.earshot.specs.PackageSize;
 
 @AnalyzeClasses(packages = "dev.earshot.log", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
-    private static final String CORE = "dev.earshot.log.(data|message|protocol|session|slot|ports|repair|replica)";
+    private static final String CORE =
+            "dev.earshot.log.(data|message|protocol|session|slot|ports|clock|repair|replica)";
 
     @ArchTest
     static final ArchRule threads_cannot_deadlock_while_classes_are_initialised =

@@ -14,7 +14,7 @@ public final class Batch implements Comparable<Batch> {
     /**
      * A batch of these parts, which are not changed afterwards.
      *
-     * @param time the proposer's wall clock, in milliseconds since 1970
+     * @param time what the proposer takes for the log's time, in milliseconds since 1970
      */
     public Batch(long time, long nonce, String proposer, List<Part> parts) {
         this.time = time;

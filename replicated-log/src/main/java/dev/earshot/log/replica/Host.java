@@ -1,5 +1,6 @@
 package dev.earshot.log.replica;
 
+import dev.earshot.log.clock.Clocks;
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.message.Frame;
 import dev.earshot.log.message.Message;
@@ -48,6 +49,7 @@ public final class Host {
     final SlotProtocol protocol;
     final Store store;
     final Ports ports;
+    final Clocks clocks;
     final @Nullable SlotObserver observer;
     final ReferenceCodecs<Batch> codecs;
     final Batch takeover;
@@ -100,6 +102,7 @@ public final class Host {
         this.protocol = protocol;
         this.store = store;
         this.ports = ports;
+        clocks = new Clocks(name, ports::now, ports::millis, ports::inform, settings.timeout());
         this.observer = observer;
         codecs = protocol.codecs();
         tails = new Tail.Pool(settings.memory());
@@ -165,6 +168,7 @@ public final class Host {
         contact.urgent |= !frame.hears() && now - contact.heardAt > settings.timeout();
         contact.disk = frame.disk();
         contact.boot = frame.boot();
+        clocks.heard(from, frame.millis());
         contact.heardAt = now;
         contact.transit.received(true, now);
         boolean reachable = frame.hears() && !guard.isHeld();
@@ -261,6 +265,7 @@ public final class Host {
     private void tick() {
         nextTick = now + settings.retry();
         pacer.tick();
+        clocks.readOwn();
         scrubs.tick(now);
         if (guard.isHeld() && !replicas.isEmpty() && awaited().isEmpty()) {
             guard.release();

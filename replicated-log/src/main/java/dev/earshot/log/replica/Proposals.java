@@ -1,5 +1,6 @@
 package dev.earshot.log.replica;
 
+import dev.earshot.log.clock.LogClock;
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Limits;
@@ -29,6 +30,7 @@ final class Proposals {
     private record Proposed(long slot, Key key) {}
 
     private final Host host;
+    private final LogClock clock;
     private final Election election;
     private final ArrayDeque<Message.Submit> chunks = new ArrayDeque<>();
     private final Set<Key> keys = new HashSet<>();
@@ -41,9 +43,10 @@ final class Proposals {
     private long nonce;
     private long dueAt;
 
-    Proposals(Host host, Election election) {
+    Proposals(Host host, LogClock clock, Election election) {
         this.election = election;
         this.host = host;
+        this.clock = clock;
         this.nonce = host.ports.random();
     }
 
@@ -98,7 +101,7 @@ final class Proposals {
             proposed.add(new Proposed(slot, new Key(chunk.session(), chunk.number())));
             parts.add(election.vetted(chunk));
         }
-        return new Batch(host.ports.millis(), nonce++, host.name, parts);
+        return new Batch(clock.propose(), nonce++, host.name, parts);
     }
 
     /** Hands over all chunks, because this member does not lead. */

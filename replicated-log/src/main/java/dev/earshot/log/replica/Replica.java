@@ -1,5 +1,6 @@
 package dev.earshot.log.replica;
 
+import dev.earshot.log.clock.LogClock;
 import dev.earshot.log.data.Answers;
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.Chunk;
@@ -41,6 +42,7 @@ public final class Replica {
     private final Promise promise;
     private final Window window;
     private final Election election;
+    private final LogClock clock;
     private final Proposals proposals;
     private final Progress progress;
     private final Requests requests;
@@ -66,7 +68,11 @@ public final class Replica {
         promise = new Promise(host, state);
         window = new Window(host, this, state, peers, promise);
         election = new Election(host, state, peers);
-        proposals = new Proposals(host, election);
+        clock = new LogClock(
+                host.clocks,
+                () -> state.isBlank() ? List.of() : state.membership.head().voters(),
+                name -> host.contact(name).reachable);
+        proposals = new Proposals(host, clock, election);
         progress = new Progress(host, log, state, peers, election, proposals);
         requests = new Requests(host, state, peers, election, proposals);
         reads = new Reads(host, state, peers, window);
@@ -110,6 +116,11 @@ public final class Replica {
         } else {
             submit(new Barrier(this, reading));
         }
+    }
+
+    /** The time in the log, as this member would go on with it. */
+    public LogClock clock() {
+        return clock;
     }
 
     /** The name of the log. */
@@ -249,6 +260,7 @@ public final class Replica {
 
     private void replay() {
         tail.reset(Math.max(state.slot, 0));
+        clock.restored(state.time);
         Map<Long, Entry.Voted> states = new HashMap<>();
         for (Entry entry : entries) {
             if (entry instanceof Entry.Founded founded && state.isBlank()) {
@@ -299,6 +311,7 @@ public final class Replica {
             founding = null;
             tail.reset(state.slot);
             window.jumped();
+            clock.restored(state.time);
             progress.reseat();
             requests.repeat();
         }
@@ -492,7 +505,7 @@ public final class Replica {
         if (stopped != null) {
             return;
         }
-        if (election.drives() && promise.allows(host.name)) {
+        if (election.drives() && promise.allows(host.name) && clock.isKnown()) {
             long through = election.isCandidate()
                     ? Long.MAX_VALUE
                     : state.membership.latest().from() - 1;
@@ -529,6 +542,7 @@ public final class Replica {
     private void apply(Batch value) {
         state.apply(value, requests::answered);
         snapshots.applied(value);
+        clock.applied(value, state.time);
         tail.add(value);
     }
 

@@ -49,7 +49,7 @@ public final class State {
     /** The index of the last applied command. */
     long index;
 
-    private long time;
+    long time;
     private long answersHash;
 
     State(SlotProtocol protocol, Application application) {

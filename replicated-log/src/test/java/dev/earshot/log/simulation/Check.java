@@ -15,6 +15,8 @@ public enum Check {
     DURABILITY,
     /** A log is founded once. */
     ONE_FOUNDING,
+    /** One wrong clock does not change the time in the log, and no clocks stop it. */
+    TIME,
     /** Nothing throws, stops or fails to open without a cause, and each request completes once. */
     NO_FAILURE,
     /** After healing, each member answers and catches up. No host spins. */

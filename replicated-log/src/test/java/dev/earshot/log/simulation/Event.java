@@ -43,6 +43,7 @@ public enum Event {
     PAUSE,
     SUSPEND,
     WALL_CLOCK_JUMP,
+    TIME_CHECKED,
     DISK_FAILED,
     DISK_STALLED,
     DAMAGE_FOUND,

@@ -19,6 +19,8 @@ import java.util.TreeMap;
 final class Ledger {
     final String log;
     final History history;
+    /** The latest time of a committed batch. */
+    long time;
     /** The machines that have no seat at the end of the run. They may go on asking for one. */
     final List<Machine> outsiders = new ArrayList<>();
 
@@ -79,6 +81,7 @@ final class Ledger {
     }
 
     void committed(Member member, long slot, Batch value) {
+        time = Math.max(time, value.time());
         Batch first = slots.putIfAbsent(slot, value);
         if (first != null) {
             world.check(

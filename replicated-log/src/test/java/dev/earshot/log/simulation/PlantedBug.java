@@ -23,6 +23,8 @@ enum PlantedBug {
     PROMISE_NOT_KEPT(Check.LINEARIZABILITY, "replica/Promise", "return !isGiven ||", "return true ||"),
     TIME_MISSING_FROM_SNAPSHOTS(
             Check.EQUAL_STATES, "replica/State", "time = in.readLong();", "time = in.readLong() + 1000;"),
+    TIME_OF_ONE_CLOCK(Check.TIME, "clock/LogClock", "readings[count - majority]", "readings[count - 1]"),
+    TIME_WAITS_FOR_THE_CLOCKS(Check.TIME, "clock/LogClock", "anchor + elapsed - elapsed / SLEW", "anchor"),
     EARLY_CHUNK_APPLIED(Check.SESSION_ORDER, "replica/State", "case EARLY -> null;", "case EARLY -> execute(chunk);"),
     ANSWER_BEFORE_DECIDED(
             Check.DURABILITY,

@@ -85,6 +85,9 @@ public final class Simulation {
             recovery.runWithout(spared);
         }
         recovery.run();
+        if (scenario.plot() == Scenario.Plot.LEADER_CRASH || scenario.plot() == Scenario.Plot.ONE_PAUSED_MEMBER) {
+            new JumpingClocks(world, workload).run();
+        }
         Scarcity.strike(world, workload);
         Accidents.strike(world, workload);
     }
