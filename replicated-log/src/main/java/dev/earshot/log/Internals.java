@@ -45,6 +45,11 @@ public final class Internals {
         return log.shell.loop().call(log.open.replica().clock()::skew);
     }
 
+    /** 2 once the log has recorded that all members run 0.5.0 or later, and 1 before. It does not wait. */
+    public static int level(ReplicatedLog<?> log) {
+        return log.open.replica().level();
+    }
+
     /** The thread of a host. It takes NIO channels, unless the host is of a local group. */
     public static EventLoop loop(LogHost host) {
         return host.shell.loop().events();

@@ -11,6 +11,8 @@ public final class BatchFormat {
     private static final byte CHUNK = 0;
     private static final byte TAKEOVER = 1;
     private static final byte SEATED = 2;
+    private static final byte UPGRADED = 3;
+    private static final int LEVEL = 2;
     private static final Chunk.Kind[] KINDS = Chunk.Kind.values();
     private static final int CHUNK_HEAD = 4 * Long.BYTES + 1 + Integer.BYTES;
 
@@ -26,6 +28,8 @@ public final class BatchFormat {
                 size += 1 + size(takeover.name());
             } else if (part instanceof Part.Seated seated) {
                 size += 1 + size(seated.name()) + Long.BYTES;
+            } else if (part instanceof Part.Upgraded) {
+                size += 1 + Integer.BYTES;
             }
         }
         return size;
@@ -53,6 +57,8 @@ public final class BatchFormat {
             } else if (part instanceof Part.Seated seated) {
                 write(seated.name(), out.put(SEATED));
                 out.putLong(seated.disk());
+            } else if (part instanceof Part.Upgraded) {
+                out.put(UPGRADED).putInt(LEVEL);
             }
         }
     }
@@ -87,6 +93,7 @@ public final class BatchFormat {
                     case CHUNK -> readChunk(in);
                     case TAKEOVER -> new Part.Takeover(text(in));
                     case SEATED -> new Part.Seated(text(in), in.getLong());
+                    case UPGRADED -> upgraded(in.getInt());
                     default -> throw new MalformedException("a batch has a part of an unknown kind");
                 };
             }
@@ -123,6 +130,14 @@ public final class BatchFormat {
         } catch (BufferUnderflowException e) {
             throw new MalformedException("a chunk ends early");
         }
+    }
+
+    private static Part upgraded(int level) {
+        if (level != LEVEL) {
+            throw new MalformedException(
+                    "the log has level " + level + ", and this release knows 1 and " + LEVEL + "; upgrade it");
+        }
+        return new Part.Upgraded();
     }
 
     private static String text(ByteBuffer in) {

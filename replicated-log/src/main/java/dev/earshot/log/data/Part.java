@@ -1,7 +1,7 @@
 package dev.earshot.log.data;
 
 /** What a {@link Batch} consists of. */
-public sealed interface Part permits Chunk, Part.Takeover, Part.Seated {
+public sealed interface Part permits Chunk, Part.Takeover, Part.Seated, Part.Upgraded {
     /** The bytes that it counts for in budgets. */
     default int weight() {
         return Limits.OVERHEAD;
@@ -12,4 +12,7 @@ public sealed interface Part permits Chunk, Part.Takeover, Part.Seated {
 
     /** The member with this disk has caught up, and takes the seat of its name. */
     record Seated(String name, long disk) implements Part {}
+
+    /** All members speak version 2 of the wire, so the log has level 2 from here on. Earlier releases refuse this part. */
+    record Upgraded() implements Part {}
 }

@@ -20,6 +20,7 @@ final class Contact {
     long disk;
 
     long boot;
+    int wire;
     long heardAt;
 
     /** Whether frames pass both ways. A new contact has that credit for one timeout. */

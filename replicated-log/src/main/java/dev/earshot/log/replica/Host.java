@@ -168,6 +168,7 @@ public final class Host {
         contact.urgent |= !frame.hears() && now - contact.heardAt > settings.timeout();
         contact.disk = frame.disk();
         contact.boot = frame.boot();
+        contact.wire = frame.wire();
         clocks.heard(from, frame.millis());
         contact.heardAt = now;
         contact.transit.received(true, now);

@@ -30,6 +30,7 @@ final class Proposals {
     private record Proposed(long slot, Key key) {}
 
     private final Host host;
+    private final State state;
     private final LogClock clock;
     private final Election election;
     private final ArrayDeque<Message.Submit> chunks = new ArrayDeque<>();
@@ -43,9 +44,10 @@ final class Proposals {
     private long nonce;
     private long dueAt;
 
-    Proposals(Host host, LogClock clock, Election election) {
+    Proposals(Host host, State state, LogClock clock, Election election) {
         this.election = election;
         this.host = host;
+        this.state = state;
         this.clock = clock;
         this.nonce = host.ports.random();
     }
@@ -93,6 +95,9 @@ final class Proposals {
     /** The batch for the slot, which is empty if nothing waits. */
     Batch take(long slot) {
         List<Part> parts = new ArrayList<>(seated);
+        if (state.level < State.LEVEL && allAreUpgraded()) {
+            parts.add(new Part.Upgraded());
+        }
         seated.clear();
         dueAt = host.now() + Math.min(PACE, host.settings.retry() / 16);
         for (long least = bytes - Limits.BATCH; bytes > least && !chunks.isEmpty(); ) {
@@ -102,6 +107,12 @@ final class Proposals {
             parts.add(election.vetted(chunk));
         }
         return new Batch(clock.propose(), nonce++, host.name, parts);
+    }
+
+    private boolean allAreUpgraded() {
+        return state.membership.eras().stream()
+                .flatMap(era -> era.config().seats().stream())
+                .allMatch(seat -> seat.name().equals(host.name) || host.contact(seat.name()).wire >= State.LEVEL);
     }
 
     /** Hands over all chunks, because this member does not lead. */

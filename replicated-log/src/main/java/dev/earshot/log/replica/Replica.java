@@ -72,7 +72,7 @@ public final class Replica {
                 host.clocks,
                 () -> state.isBlank() ? List.of() : state.membership.head().voters(),
                 name -> host.contact(name).reachable);
-        proposals = new Proposals(host, clock, election);
+        proposals = new Proposals(host, state, clock, election);
         progress = new Progress(host, log, state, peers, election, proposals);
         requests = new Requests(host, state, peers, election, proposals);
         reads = new Reads(host, state, peers, window);
@@ -121,6 +121,11 @@ public final class Replica {
     /** The time in the log, as this member would go on with it. */
     public LogClock clock() {
         return clock;
+    }
+
+    /** 2 from the first batch after all members were heard on wire 2, and 1 before. Any thread may ask. */
+    public int level() {
+        return state.level;
     }
 
     /** The name of the log. */

@@ -30,8 +30,8 @@ import java.util.zip.CRC32C;
 
 /** All that follows from the decided slots, and is the same at each member: the application, sessions and membership. */
 public final class State {
-    /** The version of the part of a snapshot that precedes the application's bytes. */
-    private static final int FORMAT = 1;
+    /** The highest level. It is also the format of the part of a snapshot that precedes the application's bytes. */
+    static final int LEVEL = 2;
 
     private static final byte[] EMPTY = {};
 
@@ -48,6 +48,8 @@ public final class State {
 
     /** The index of the last applied command. */
     long index;
+    /** What all members are known to understand; 1 is Earshot 0.4.0. It never falls, and any thread may read it. */
+    volatile int level = 1;
 
     long time;
     private long answersHash;
@@ -99,6 +101,8 @@ public final class State {
                 membership.apply(slot, takeover);
             } else if (part instanceof Part.Seated seated) {
                 membership.apply(slot, seated);
+            } else if (part instanceof Part.Upgraded) {
+                level = LEVEL;
             }
         }
         membership.passed(slot);
@@ -153,6 +157,7 @@ public final class State {
 
     /** Captures the state, for another thread to write. */
     Application.Capture capture() {
+        int format = level;
         long[] numbers = {lineage, slot, index, time, answersHash};
         List<Membership.Era> eras = List.copyOf(membership.eras());
         SessionTable.Capture table = sessions.capture();
@@ -164,7 +169,7 @@ public final class State {
         }
         return stream -> {
             DataOutputStream out = new DataOutputStream(stream);
-            out.writeInt(FORMAT);
+            out.writeInt(format);
             for (long number : numbers) {
                 out.writeLong(number);
             }
@@ -195,9 +200,11 @@ public final class State {
 
     private void restoreHead(DataInputStream in) throws IOException {
         int format = in.readInt();
-        if (format != FORMAT) {
-            throw new Halt("a snapshot has format " + format + ", and this release reads " + FORMAT + "; upgrade it");
+        if (format < 1 || format > LEVEL) {
+            throw new Halt(
+                    "a snapshot has format " + format + ", and this release reads 1 to " + LEVEL + "; upgrade it");
         }
+        level = format;
         lineage = in.readLong();
         slot = in.readLong();
         index = in.readLong();

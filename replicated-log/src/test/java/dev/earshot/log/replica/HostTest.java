@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.earshot.log.data.Batch;
+import dev.earshot.log.data.BatchFormat;
 import dev.earshot.log.data.Chunk;
 import dev.earshot.log.data.Config;
 import dev.earshot.log.data.Limits;
@@ -21,11 +22,14 @@ import dev.earshot.log.store.MemoryStore;
 import dev.earshot.log.store.SimulatedVolume;
 import dev.earshot.log.store.Store;
 import dev.earshot.runtime.identity.Identity;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -116,6 +120,43 @@ class HostTest {
 
         relay(6, 1 << 16);
         assertThat(proposals()).containsExactly(1, 1, 3, 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "1, false", "2, true"})
+    void the_level_is_raised_only_if_even_a_learner_was_heard_on_wire_2(int wire, boolean isRaised) {
+        Host leader = host(new MemoryStore(DISK));
+        Replica log = leader.open("a", new Stateless());
+        Message genesis = new Message.Genesis(
+                new Config(List.of(new Seat("p1", "p1", DISK, Seat.Role.LEARNER), voter("p2")), "p2", 0));
+        leader.receive("p0", new Frame(DISK, 1, true, List.of(new Packet("a", 1, 0, 0, 0, 0, List.of(genesis)))));
+        if (wire > 0) {
+            leader.receive("p1", new Frame(DISK, 1, true, List.of(), wire, 0, null));
+        }
+
+        log.relay(Chunk.of(1, 0, 1, 0, Chunk.Kind.COMMAND, new byte[1][1]), answers -> {});
+        for (int step = 0; step < 5; step++) {
+            leader.step();
+        }
+
+        assertThat(log.applied()).isOne();
+        assertThat(log.level()).isEqualTo(isRaised ? 2 : 1);
+    }
+
+    @Test
+    void the_frozen_batch_raises_the_level_and_a_snapshot_keeps_it() throws IOException {
+        byte[] frozen = HexFormat.of().parseHex("00000000000000010000000000000002000000027030000000010300000002");
+        State state = new State(PROTOCOL, new Stateless());
+        State restored = new State(PROTOCOL, new Stateless());
+        ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
+        state.found(1, GENESIS);
+
+        state.apply(BatchFormat.readBatch(ByteBuffer.wrap(frozen)), (chunk, answers) -> {});
+        state.capture().writeTo(snapshot);
+        restored.restore(new ByteArrayInputStream(snapshot.toByteArray()));
+
+        assertThat(snapshot.toByteArray()).startsWith(0, 0, 0, 2);
+        assertThat(restored.level).isEqualTo(2);
     }
 
     @Test

@@ -99,7 +99,7 @@ final class Ledger {
                 if (!chunks.add(chunk.session() + chunk.number())) {
                     world.count(Event.CHUNK_COMMITTED_AGAIN);
                 }
-            } else {
+            } else if (!(part instanceof Part.Upgraded)) {
                 world.count(part instanceof Part.Takeover ? Event.TAKEOVER : Event.SEAT_TAKEN);
             }
         }
