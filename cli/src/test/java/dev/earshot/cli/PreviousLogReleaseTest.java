@@ -84,6 +84,11 @@ class PreviousLogReleaseTest {
             awaitWrites(members);
             members.add(serve(OWN, "new", p));
             awaitWrites(members);
+            try (Wire wire = new Wire(members.get(2).port())) {
+                // a member of 0.4.0 would stop at this command, and its client would then get no answers
+                assertThat(wire.ask("GETDEL none").get(0)).containsAnyOf("$-1", "at every member");
+            }
+            awaitWrites(members);
         }
         isWriting = false;
         for (Member member : members) {

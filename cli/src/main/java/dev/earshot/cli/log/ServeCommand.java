@@ -24,7 +24,6 @@ import dev.earshot.runtime.text.TextFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
@@ -114,8 +113,7 @@ final class ServeCommand implements Command {
             ReplicatedLog<KeyValueStore> log = host.open(KeyValueStore.LOG, store);
             // a snapshot in progress can keep a second version of every key, and the collector needs room
             long maxBytes = Runtime.getRuntime().maxMemory() / 4;
-            Service service = new Service(
-                    log, store, reads, Clock.systemUTC(), group.journal().isPresent(), maxBytes);
+            Service service = Service.of(log, store, reads, group.journal().isPresent(), maxBytes);
             try (RespServer server = new RespServer(service, access)) {
                 console.out().println(member + " serves on " + server.address());
                 if (partOf != null) {

@@ -8,23 +8,40 @@ import java.util.List;
 /** The bytes of the store's commands and answers; see docs/formats/key-value.md. */
 public final class CommandFormat {
     private static final short MAGIC = 'K' << 8 | 'V';
-    private static final byte VERSION = 1;
+    private static final byte VERSION = 2;
     private static final int HEADER = 3;
     private static final int OPERATION = 14;
     private static final Operation.Kind[] KINDS = Operation.Kind.values();
 
     private CommandFormat() {}
 
-    /** A command that runs the operations in order. Without any, it only moves the log's time. */
+    /** A command that runs the operations in order, in the oldest version that has them. Without any, it only moves the log's time. */
     public static byte[] command(List<Operation> operations) {
-        int size = HEADER;
+        int version = 1;
+        for (Operation operation : operations) {
+            version = Math.max(version, operation.version());
+        }
+        return encode(HEADER, operations)
+                .putShort(0, MAGIC)
+                .put(HEADER - 1, (byte) version)
+                .array();
+    }
+
+    /** One operation that runs all of these or none. Each WATCH among them is a condition, with its revision. */
+    public static Operation transaction(List<Operation> operations) {
+        return new Operation(
+                Operation.Kind.EXEC, 0, 0, List.of(encode(0, operations).array()));
+    }
+
+    private static ByteBuffer encode(int offset, List<Operation> operations) {
+        int size = offset;
         for (Operation operation : operations) {
             size += OPERATION;
             for (byte[] argument : operation.arguments()) {
                 size += Integer.BYTES + argument.length;
             }
         }
-        ByteBuffer out = ByteBuffer.allocate(size).putShort(MAGIC).put(VERSION);
+        ByteBuffer out = ByteBuffer.allocate(size).position(offset);
         for (Operation operation : operations) {
             out.put((byte) operation.kind().ordinal()).put((byte) operation.flags());
             out.putLong(operation.number()).putInt(operation.arguments().size());
@@ -32,7 +49,7 @@ public final class CommandFormat {
                     .arguments()
                     .forEach(argument -> out.putInt(argument.length).put(argument));
         }
-        return out.array();
+        return out;
     }
 
     /**
@@ -45,12 +62,25 @@ public final class CommandFormat {
         if (command.length < HEADER || in.getShort() != MAGIC) {
             return List.of();
         }
-        requireKnown("command", in.get());
+        int version = in.get();
+        requireKnown("command", version);
+        return decode(in, version);
+    }
+
+    /** The operations of a transaction. There are none if it is malformed or holds what cannot be undone. */
+    static List<Operation> operations(Operation transaction) {
+        List<Operation> all = decode(ByteBuffer.wrap(transaction.arguments().get(0)), VERSION);
+        return all.stream().anyMatch(it -> it.kind() == Operation.Kind.EXEC || it.kind() == Operation.Kind.SKEW)
+                ? List.of()
+                : all;
+    }
+
+    private static List<Operation> decode(ByteBuffer in, int version) {
         List<Operation> operations = new ArrayList<>();
         try {
             while (in.hasRemaining()) {
                 int code = Byte.toUnsignedInt(in.get());
-                int flags = in.get();
+                int flags = version == 1 ? in.get() & Operation.FLAGS_OF_VERSION_1 : in.get();
                 long number = in.getLong();
                 List<byte[]> arguments = new ArrayList<>();
                 for (int count = in.getInt(); count > 0; count--) {
@@ -59,7 +89,11 @@ public final class CommandFormat {
                 if (code >= KINDS.length || !KINDS[code].takes(arguments.size())) {
                     return List.of();
                 }
-                operations.add(new Operation(KINDS[code], flags, number, arguments));
+                Operation operation = new Operation(KINDS[code], flags, number, arguments);
+                if (operation.version() > version) {
+                    return List.of();
+                }
+                operations.add(operation);
             }
             return operations;
         } catch (BufferUnderflowException e) {
@@ -68,9 +102,9 @@ public final class CommandFormat {
     }
 
     static void requireKnown(String what, int version) {
-        if (version != VERSION) {
+        if (version < 1 || version > VERSION) {
             throw new IllegalStateException("a " + what + " of the key-value store has version " + version
-                    + ", and this Earshot reads version " + VERSION + "; upgrade this member");
+                    + ", and this Earshot reads versions 1 to " + VERSION + "; upgrade this member");
         }
     }
 

@@ -14,10 +14,14 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -29,15 +33,18 @@ final class Keyspace {
     /** The deadline of a key that does not expire. */
     static final long NEVER = Long.MAX_VALUE;
 
-    private static final int VERSION = 1;
     private static final int BUCKET_BITS = 12;
-    private static final int BUCKETS = 1 << BUCKET_BITS;
+    static final int BUCKETS = 1 << BUCKET_BITS;
     /** About what the objects around a key and its value take. */
     private static final int OVERHEAD = 160;
 
     /** @param deadline the last millisecond in which the key lives */
     @SuppressWarnings("ArrayRecordComponent") // never changed, never compared
-    record Entry(String key, byte[] value, long deadline, long hash) {}
+    record Entry(String key, byte[] value, long deadline, long hash, long revision) {}
+
+    final Effort effort = new Effort();
+    /** How far the log's time is ahead of the date, in milliseconds. */
+    long skew;
 
     private final List<Map<String, Entry>> buckets = new ArrayList<>(Collections.nCopies(BUCKETS, Map.of()));
     /** The buckets that no snapshot shares. */
@@ -49,6 +56,24 @@ final class Keyspace {
     private long size;
     private long bytes;
     private long digest;
+    /** Counts changes from the first operation of version 2 on. Until then it is 0, and the state is one of version 1. */
+    private long revision;
+
+    private final Deletions deletions = new Deletions();
+    /** During a transaction, the entry that each changed key had before it. */
+    private @Nullable Map<String, Optional<Entry>> undo;
+
+    long revision() {
+        return revision;
+    }
+
+    void countRevisions() {
+        revision = Math.max(revision, 1);
+    }
+
+    private long nextRevision() {
+        return revision == 0 ? 0 : ++revision;
+    }
 
     long now() {
         return now;
@@ -58,9 +83,9 @@ final class Keyspace {
         return size;
     }
 
-    /** The sum of the entries' hashes. */
+    /** The sum of the entries' hashes, and a hash of what version 2 adds. */
     long digest() {
-        return digest;
+        return digest + mix(mix(revision) + skew);
     }
 
     long firstDeadline() {
@@ -68,7 +93,7 @@ final class Keyspace {
     }
 
     KeyValueStore.Usage usage() {
-        return new KeyValueStore.Usage(size, expiring.size(), bytes, firstDeadline());
+        return new KeyValueStore.Usage(size, expiring.size(), bytes, firstDeadline(), skew);
     }
 
     /** Moves the time, and removes the keys that have expired. */
@@ -84,30 +109,101 @@ final class Keyspace {
         return buckets.get(bucket(key)).get(key);
     }
 
+    Set<String> namesIn(int bucket) {
+        return buckets.get(bucket).keySet();
+    }
+
     void put(String key, byte[] value, long deadline) {
+        effort.spend(value.length / 16);
+        Entry old = insert(entry(key, value, deadline, nextRevision()));
+        if (undo != null) {
+            undo.putIfAbsent(key, Optional.ofNullable(old));
+        }
+    }
+
+    private static Entry entry(String key, byte[] value, long deadline, long revision) {
         long hash = mix(mix(checksum(key.getBytes(ISO_8859_1)) << 32 | checksum(value)) + deadline);
-        Entry entry = new Entry(key, value, deadline, hash);
-        forget(writable(key).put(key, entry));
+        return new Entry(key, value, deadline, hash, revision);
+    }
+
+    private @Nullable Entry insert(Entry entry) {
+        Entry old = forget(writable(entry.key()).put(entry.key(), entry));
         count(entry, 1);
-        if (deadline != NEVER) {
+        if (entry.deadline() != NEVER) {
             expiring.add(entry);
         }
+        return old;
     }
 
-    /** Whether the key was there. */
-    boolean remove(String key) {
-        return forget(writable(key).remove(key));
+    /** The entry that the key had. */
+    @Nullable
+    Entry remove(String key) {
+        Entry old = forget(writable(key).remove(key));
+        if (old != null && undo != null) {
+            undo.putIfAbsent(key, Optional.of(old));
+        } else if (old != null && revision > 0) {
+            deletions.add(key, nextRevision());
+        }
+        return old;
     }
 
-    private boolean forget(@Nullable Entry entry) {
-        if (entry == null) {
-            return false;
+    /** Removes all keys. In a transaction, it stops when the effort is exhausted. */
+    void clear() {
+        if (undo == null && size > Deletions.KEPT) {
+            Collections.fill(buckets, Map.of());
+            owned.clear();
+            expiring.clear();
+            size = 0;
+            bytes = 0;
+            digest = 0;
+            deletions.forgetThrough(nextRevision());
         }
-        count(entry, -1);
-        if (entry.deadline() != NEVER) {
-            expiring.remove(entry);
+        effort.spend(4L * BUCKETS + 4 * size * Effort.KEY);
+        for (int bucket = 0; size > 0 && !effort.isExhausted(); bucket++) {
+            new TreeSet<>(namesIn(bucket)).forEach(this::remove);
         }
-        return true;
+    }
+
+    /** Keeps the changes of the action if it returns true, and undoes them otherwise. */
+    boolean atomically(BooleanSupplier action) {
+        Map<String, Optional<Entry>> before = new LinkedHashMap<>();
+        undo = before;
+        boolean commits = action.getAsBoolean();
+        undo = null;
+        before.forEach((key, old) -> {
+            if (!commits) {
+                old.ifPresentOrElse(this::insert, () -> forget(writable(key).remove(key)));
+            } else if (get(key) == null) {
+                deletions.add(key, nextRevision());
+            }
+        });
+        return commits;
+    }
+
+    /** Whether a key of one of these operations may have changed after that operation's revision. */
+    boolean hasChanged(List<Operation> watches) {
+        Map<Long, Long> missing = new HashMap<>();
+        for (Operation watch : watches) {
+            for (String key : watch.keys().toList()) {
+                Entry entry = get(key);
+                if (entry == null) {
+                    missing.merge(Deletions.hash(key), watch.number(), Math::min);
+                } else if (entry.revision() > watch.number()) {
+                    return true;
+                }
+            }
+        }
+        return deletions.anyAfter(missing, effort);
+    }
+
+    private @Nullable Entry forget(@Nullable Entry entry) {
+        if (entry != null) {
+            count(entry, -1);
+            if (entry.deadline() != NEVER) {
+                expiring.remove(entry);
+            }
+        }
+        return entry;
     }
 
     private void count(Entry entry, long sign) {
@@ -147,10 +243,18 @@ final class Keyspace {
         List<Map<String, Entry>> shared = List.copyOf(buckets);
         long time = now;
         long count = size;
+        long changes = revision;
+        long ahead = skew;
+        byte[] deleted = deletions.bytes();
         owned.clear();
         return stream -> {
             DataOutputStream out = new DataOutputStream(new BufferedOutputStream(stream));
-            out.writeByte(VERSION);
+            out.writeByte(changes == 0 ? 1 : 2);
+            if (changes > 0) {
+                out.writeLong(changes);
+                out.writeLong(ahead);
+                out.write(deleted);
+            }
             out.writeLong(time);
             out.writeLong(count);
             for (Map<String, Entry> bucket : shared) {
@@ -160,6 +264,9 @@ final class Keyspace {
                     out.writeInt(entry.value().length);
                     out.write(entry.value());
                     out.writeLong(entry.deadline());
+                    if (changes > 0) {
+                        out.writeLong(entry.revision());
+                    }
                 }
             }
             out.flush();
@@ -169,10 +276,16 @@ final class Keyspace {
     /** Fills an empty keyspace from a snapshot. */
     void read(InputStream stream) throws IOException {
         DataInputStream in = new DataInputStream(new BufferedInputStream(stream));
-        CommandFormat.requireKnown("snapshot", in.readByte());
+        int version = in.readByte();
+        CommandFormat.requireKnown("snapshot", version);
+        if (version > 1) {
+            revision = in.readLong();
+            skew = in.readLong();
+            deletions.read(in);
+        }
         now = in.readLong();
         for (long count = in.readLong(); count > 0; count--) {
-            put(new String(bytes(in), ISO_8859_1), bytes(in), in.readLong());
+            insert(entry(new String(bytes(in), ISO_8859_1), bytes(in), in.readLong(), version > 1 ? in.readLong() : 0));
         }
     }
 

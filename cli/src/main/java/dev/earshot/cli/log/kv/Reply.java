@@ -2,12 +2,14 @@ package dev.earshot.cli.log.kv;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reply in RESP2. A character of a string stands for one byte.
+ * A reply, which the store gives in RESP2. A character of a string stands for one byte.
  *
  * @param parts its bytes in order; values are not copied, so a reply can be measured before it takes memory
  */
@@ -16,7 +18,10 @@ public record Reply(List<byte[]> parts, long size) {
 
     public static final Reply OK = line("+OK");
     public static final Reply NIL = line("$-1");
+    public static final Reply NIL_ARRAY = line("*-1");
     public static final Reply NO_INTEGER = error("ERR value is not an integer or out of range");
+
+    private static final Reply NULL = line("_");
 
     /** A reply that is encoded already. */
     public static Reply of(byte[] encoded) {
@@ -47,7 +52,12 @@ public record Reply(List<byte[]> parts, long size) {
     }
 
     public static Reply array(List<Reply> elements) {
-        Reply header = line("*" + elements.size());
+        return joined("*" + elements.size(), elements);
+    }
+
+    /** A first line, and what follows it. */
+    public static Reply joined(String first, List<Reply> elements) {
+        Reply header = line(first);
         List<byte[]> parts = new ArrayList<>(header.parts);
         long size = header.size;
         for (Reply element : elements) {
@@ -55,5 +65,81 @@ public record Reply(List<byte[]> parts, long size) {
             size += element.size;
         }
         return new Reply(parts, size);
+    }
+
+    public boolean isError() {
+        return type() == '-';
+    }
+
+    public boolean isNil() {
+        return (type() == '$' || type() == '*') && parts.get(0)[1] == '-';
+    }
+
+    private int type() {
+        return size == 0 ? 0 : parts.get(0)[0];
+    }
+
+    /** The value of an integer. */
+    public long number() {
+        return numberAt(parts.get(0), 0);
+    }
+
+    /** The elements of an array. */
+    public List<Reply> elements() {
+        byte[] all = bytes();
+        List<Reply> elements = new ArrayList<>();
+        for (int at = afterToken(all, 0); at < all.length; ) {
+            int start = at;
+            for (long missing = 1; missing > 0; missing--) {
+                missing += all[at] == '*' ? Math.max(0, numberAt(all, at)) : 0;
+                at = afterToken(all, at);
+            }
+            elements.add(of(Arrays.copyOfRange(all, start, at)));
+        }
+        return elements;
+    }
+
+    /** The same with the nulls of RESP3. */
+    public Reply inResp3() {
+        if (type() != '*') {
+            return isNil() ? NULL : this;
+        }
+        byte[] all = bytes();
+        int length = 0;
+        for (int at = 0; at < all.length; ) {
+            int next = afterToken(all, at);
+            if ((all[at] == '$' || all[at] == '*') && all[at + 1] == '-') {
+                at += 2;
+                all[at] = '_';
+            }
+            System.arraycopy(all, at, all, length, next - at);
+            length += next - at;
+            at = next;
+        }
+        return of(length == all.length ? all : Arrays.copyOf(all, length));
+    }
+
+    private byte[] bytes() {
+        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(size));
+        parts.forEach(all::put);
+        return all.array();
+    }
+
+    /** A token is a line, with the string that it announces. */
+    private static int afterToken(byte[] all, int at) {
+        int length = all[at] == '$' || all[at] == '=' ? (int) numberAt(all, at) : -1;
+        return lineEnd(all, at) + LINE_END.length + (length < 0 ? 0 : length + LINE_END.length);
+    }
+
+    private static long numberAt(byte[] all, int at) {
+        return Long.parseLong(new String(all, at + 1, lineEnd(all, at) - at - 1, ISO_8859_1));
+    }
+
+    private static int lineEnd(byte[] all, int from) {
+        int at = from;
+        while (all[at] != '\r') {
+            at++;
+        }
+        return at;
     }
 }

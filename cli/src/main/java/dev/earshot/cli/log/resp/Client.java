@@ -1,7 +1,10 @@
 package dev.earshot.cli.log.resp;
 
+import static dev.earshot.cli.log.resp.DataCommands.QUOTED;
+import static dev.earshot.cli.log.resp.DataCommands.quoted;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.earshot.cli.log.kv.Glob;
 import dev.earshot.cli.log.kv.Operation;
 import dev.earshot.cli.log.kv.Reply;
 import java.security.MessageDigest;
@@ -12,27 +15,26 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Interprets the requests of one connection, and keeps its name, its authentication and its open transaction. */
+/**
+ * Interprets the requests of one connection. Its authentication and transaction change when a request is read, and its
+ * name and protocol when the request is answered.
+ */
 final class Client {
-    /** An error quotes at most this many bytes of a request. */
-    private static final int QUOTED = 128;
+    private static final String FULL = "OOM command not allowed when used memory > 'maxmemory'.";
 
     private static final Step OK = Step.reply(Reply.OK);
-    private static final Step SYNTAX = Step.error("ERR syntax error");
+
     private static final Step WRONG_PASSWORD =
             Step.error("WRONGPASS invalid username-password pair or user is disabled.");
     private static final Step BAD_NAME =
             Step.error("ERR Client names cannot contain spaces, newlines or special characters.");
-    private static final Step IN_TRANSACTION = Step.error("ERR transactions are not supported, so this command has no"
-            + " effect; send DISCARD, then the commands without MULTI");
-    private static final Step ABORTED =
-            Step.error("EXECABORT transactions are not supported, so no command since MULTI had an effect");
 
     private final Service service;
     private final byte @Nullable [] password;
     private final long id;
     private boolean authenticated;
-    private boolean inTransaction;
+    private Transaction transaction = new Transaction();
+    private boolean speaksResp3;
     private @Nullable String name;
 
     Client(Service service, byte @Nullable [] password, long id) {
@@ -46,38 +48,70 @@ final class Client {
         return authenticated;
     }
 
-    Step interpret(List<byte[]> words) {
+    boolean speaksResp3() {
+        return speaksResp3;
+    }
+
+    /** The bytes of what it has watched and queued. */
+    long held() {
+        return transaction.held();
+    }
+
+    Step interpret(RequestReader.Request request) {
+        List<byte[]> words = request.words();
         String command = DataCommands.keyword(words.get(0));
         List<byte[]> arguments = words.subList(1, words.size());
         return switch (command) {
             case "quit" -> new Step.Last(Reply.OK);
             // any web page can make a browser post to a loopback port
             case "post", "host:" -> new Step.Last(Reply.error("ERR Protocol error: this port does not serve HTTP"));
-            default ->
-                inTransaction
-                        ? insideTransaction(command, arguments)
-                        : outsideTransaction(command, words.get(0), arguments);
+            default -> {
+                Step control = authenticated ? control(command, request) : null;
+                if (control != null) {
+                    yield control;
+                }
+                Step step = ordinary(command, words.get(0), arguments);
+                yield transaction.isOpen() ? transaction.queue(step, request) : step;
+            }
         };
     }
 
-    /**
-     * Every transaction fails as one does in Redis whose commands cannot be queued. MULTI itself succeeds: after an
-     * error some clients would send no end, and others have sent the commands already.
-     */
-    private Step beginTransaction() {
-        inTransaction = true;
-        return OK;
-    }
-
-    private Step insideTransaction(String command, List<byte[]> arguments) {
-        if (command.equals("exec") || (command.equals("discard") && arguments.isEmpty())) {
-            inTransaction = false;
-            return command.equals("exec") ? ABORTED : OK;
+    /** Null unless the request controls the transaction, and so is never queued. */
+    private @Nullable Step control(String command, RequestReader.Request request) {
+        boolean isOpen = transaction.isOpen();
+        if (request.words().size() > 1) {
+            return switch (command) {
+                case "watch" ->
+                    isOpen ? Step.error("ERR WATCH inside MULTI is not allowed") : transaction.watch(request);
+                case "exec" -> discarded(Step.arity(command));
+                default -> null;
+            };
         }
-        return IN_TRANSACTION;
+        return switch (command) {
+            case "multi" -> {
+                transaction.open();
+                yield isOpen ? Step.error("ERR MULTI calls can not be nested") : OK;
+            }
+            case "exec" ->
+                !isOpen
+                        ? Step.error("ERR EXEC without MULTI")
+                        : isFull() && transaction.grows() ? discarded(FULL) : ending(transaction.execution());
+            case "discard" -> isOpen ? ending(OK) : Step.error("ERR DISCARD without MULTI");
+            case "unwatch" -> isOpen ? null : ending(OK);
+            default -> null;
+        };
     }
 
-    private Step outsideTransaction(String command, byte[] spelt, List<byte[]> arguments) {
+    private Step discarded(String why) {
+        return ending(Step.error("EXECABORT Transaction discarded because of: " + why));
+    }
+
+    private Step ending(Step step) {
+        transaction = new Transaction();
+        return step;
+    }
+
+    private Step ordinary(String command, byte[] spelt, List<byte[]> arguments) {
         return switch (command) {
             case "auth" -> arguments.isEmpty() ? Step.wrongArity(command) : auth(arguments);
             case "hello" -> hello(arguments);
@@ -87,36 +121,48 @@ final class Client {
     }
 
     private Step authorised(String command, byte[] spelt, List<byte[]> arguments) {
-        Step data = DataCommands.parse(command, arguments, service.clock());
+        Step data = DataCommands.parse(command, arguments);
         if (data != null) {
             return data instanceof Step.Stored stored
-                            && isTooFullFor(stored.operation().kind())
-                    ? Step.error("OOM command not allowed when used memory > 'maxmemory'.")
+                            && stored.operation().kind().grows()
+                            && isFull()
+                    ? Step.refusal(FULL)
                     : data;
         }
         int count = arguments.size();
         return switch (command) {
-            case "ping", "echo" ->
-                count == 1
-                        ? Step.reply(Reply.bulk(arguments.get(0)))
-                        : count == 0 && command.equals("ping")
-                                ? Step.reply(Reply.line("+PONG"))
-                                : Step.wrongArity(command);
-            case "multi" -> count == 0 ? beginTransaction() : Step.wrongArity(command);
-            case "exec", "discard" -> Step.error("ERR " + command.toUpperCase(Locale.ROOT) + " without MULTI");
+            case "ping" ->
+                count > 1
+                        ? Step.wrongArityLater(command)
+                        : Step.reply(count == 0 ? Reply.line("+PONG") : Reply.bulk(arguments.get(0)));
+            case "echo" -> count == 1 ? Step.reply(Reply.bulk(arguments.get(0))) : Step.wrongArity(command);
+            case "unwatch" -> count == 0 ? OK : Step.wrongArity(command);
+            case "multi", "discard", "watch" -> Step.wrongArity(command);
             case "select" -> count == 1 ? select(arguments.get(0)) : Step.wrongArity(command);
             case "info" ->
-                new Step.Local(() -> Reply.bulk(service.info(keywords(arguments).toList())));
+                new Step.Local(() -> text(service.info(keywords(arguments).toList())));
             case "command" -> count == 0 ? Step.reply(Reply.array(List.of())) : subcommand(command, arguments);
             case "client", "config" -> count == 0 ? Step.wrongArity(command) : subcommand(command, arguments);
             default -> unknown(spelt, arguments);
         };
     }
 
-    private boolean isTooFullFor(Operation.Kind kind) {
-        return kind.writes()
-                && kind != Operation.Kind.DEL
-                && service.store().usage().bytes() > service.maxBytes();
+    private boolean isFull() {
+        return service.store().usage().bytes() > service.maxBytes();
+    }
+
+    private Reply text(String text) {
+        String typed = "txt:" + text;
+        return speaksResp3 ? Reply.line("=" + typed.length() + "\r\n" + typed) : Reply.bulk(text);
+    }
+
+    private Reply map(List<Reply> keysAndValues) {
+        return speaksResp3 ? Reply.joined("%" + keysAndValues.size() / 2, keysAndValues) : Reply.array(keysAndValues);
+    }
+
+    private static Step help(String... forms) {
+        return Step.reply(
+                Reply.array(Stream.of(forms).map(form -> Reply.line("+" + form)).toList()));
     }
 
     private Step subcommand(String command, List<byte[]> words) {
@@ -124,22 +170,29 @@ final class Client {
         List<byte[]> arguments = words.subList(1, words.size());
         int count = arguments.size();
         return switch (both) {
-            case "command|docs" -> Step.reply(Reply.array(List.of()));
+            case "command|docs" -> new Step.Local(() -> map(List.of()));
+            case "command|help" -> help("COMMAND", "COMMAND DOCS");
+            case "config|help" -> help("CONFIG GET <pattern> [<pattern> ...]");
+            case "client|help" ->
+                help("CLIENT GETNAME", "CLIENT ID", "CLIENT SETINFO <option> <value>", "CLIENT SETNAME <name>");
             case "config|get" -> count > 0 ? configuration(arguments) : Step.wrongArity(both);
             case "client|setinfo" -> count == 2 ? OK : Step.wrongArity(both);
-            case "client|setname" -> count != 1 ? Step.wrongArity(both) : rename(arguments.get(0)) ? OK : BAD_NAME;
-            case "client|getname" -> count == 0 ? Step.reply(Reply.bulk(name)) : Step.wrongArity(both);
+            case "client|setname" ->
+                count != 1
+                        ? Step.wrongArity(both)
+                        : isName(arguments.get(0)) ? new Step.Local(() -> rename(arguments.get(0))) : BAD_NAME;
+            case "client|getname" -> count == 0 ? new Step.Local(() -> Reply.bulk(name)) : Step.wrongArity(both);
             case "client|id" -> count == 0 ? Step.reply(Reply.integer(id)) : Step.wrongArity(both);
             default ->
-                Step.error("ERR unknown subcommand '" + quoted(words.get(0), QUOTED) + "'. Try "
+                Step.refusal("ERR unknown subcommand '" + quoted(words.get(0), QUOTED) + "'. Try "
                         + command.toUpperCase(Locale.ROOT) + " HELP.");
         };
     }
 
     private Step configuration(List<byte[]> names) {
         List<String> asked = keywords(names).toList();
-        return Step.reply(Reply.array(service.configuration().keySet().stream()
-                .filter(key -> asked.contains(key) || asked.contains("*"))
+        return new Step.Local(() -> map(service.configuration().keySet().stream()
+                .filter(key -> asked.stream().anyMatch(pattern -> Glob.matches(pattern, key)))
                 .sorted()
                 .flatMap(key -> Stream.of(key, service.configuration().get(key)))
                 .map(Reply::bulk)
@@ -156,7 +209,7 @@ final class Client {
 
     private Step auth(List<byte[]> arguments) {
         if (arguments.size() > 2) {
-            return SYNTAX;
+            return Step.syntaxError();
         }
         if (arguments.size() == 1 && password == null) {
             return Step.error("ERR AUTH <password> called without any password configured for the default user."
@@ -172,13 +225,13 @@ final class Client {
         return right;
     }
 
-    private boolean rename(byte[] word) {
-        String text = new String(word, ISO_8859_1);
-        boolean printable = text.chars().allMatch(c -> c >= '!' && c <= '~');
-        if (printable) {
-            name = text.isEmpty() ? null : text;
-        }
-        return printable;
+    private static boolean isName(byte[] word) {
+        return new String(word, ISO_8859_1).chars().allMatch(c -> c >= '!' && c <= '~');
+    }
+
+    private Reply rename(byte[] word) {
+        name = word.length == 0 ? null : new String(word, ISO_8859_1);
+        return Reply.OK;
     }
 
     private Step hello(List<byte[]> arguments) {
@@ -186,9 +239,10 @@ final class Client {
         if (version.isEmpty()) {
             return Step.error("ERR Protocol version is not an integer or out of range");
         }
-        if (version.getAsLong() != 2) {
+        if (version.getAsLong() != 2 && version.getAsLong() != 3) {
             return Step.error("NOPROTO unsupported protocol version");
         }
+        List<byte[]> names = new ArrayList<>();
         for (int i = 1; i < arguments.size(); i++) {
             String option = DataCommands.keyword(arguments.get(i));
             if (option.equals("auth") && i + 2 < arguments.size()) {
@@ -197,22 +251,28 @@ final class Client {
                 }
             } else if (!option.equals("setname") || i + 1 == arguments.size()) {
                 return Step.error("ERR Syntax error in HELLO option '" + quoted(arguments.get(i), QUOTED) + "'");
-            } else if (!rename(arguments.get(++i))) {
+            } else if (isName(arguments.get(++i))) {
+                names.add(arguments.get(i));
+            } else {
                 return BAD_NAME;
             }
         }
         return authenticated
-                ? Step.reply(greeting())
+                ? new Step.Local(() -> {
+                    names.forEach(this::rename);
+                    speaksResp3 = arguments.isEmpty() ? speaksResp3 : version.getAsLong() == 3;
+                    return greeting();
+                })
                 : Step.error(
                         "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time");
     }
 
     private Reply greeting() {
         List<Reply> fields = new ArrayList<>(bulks("server", "earshot", "version", Service.REDIS_VERSION, "proto"));
-        fields.addAll(List.of(Reply.integer(2), Reply.bulk("id"), Reply.integer(id)));
+        fields.addAll(List.of(Reply.integer(speaksResp3 ? 3 : 2), Reply.bulk("id"), Reply.integer(id)));
         fields.addAll(bulks("mode", "standalone", "role", "master", "modules"));
         fields.add(Reply.array(List.of()));
-        return Reply.array(fields);
+        return map(fields);
     }
 
     private static List<Reply> bulks(String... words) {
@@ -224,14 +284,11 @@ final class Client {
         for (int i = 0; i < arguments.size() && first.length() < QUOTED; i++) {
             first.append("'" + quoted(arguments.get(i), QUOTED - first.length()) + "' ");
         }
-        return Step.error("ERR unknown command '" + quoted(command, QUOTED) + "', with args beginning with: " + first);
+        return Step.refusal(
+                "ERR unknown command '" + quoted(command, QUOTED) + "', with args beginning with: " + first);
     }
 
     private static Stream<String> keywords(List<byte[]> words) {
         return words.stream().map(DataCommands::keyword);
-    }
-
-    private static String quoted(byte[] word, int most) {
-        return new String(word, 0, Math.min(most, word.length), ISO_8859_1);
     }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private static final int RETRY_MILLIS = 10;
     private static final int LINGER_SECONDS = 2;
+    private static final int UPGRADE_MILLIS = 200;
+    private static final int UPGRADE_TRIES = 5;
+    private static final String NO_EFFECT = "TRYAGAIN the command had no effect: ";
+    private static final String NOT_UPGRADED =
+            "it needs Earshot 0.5.0 at every member; upgrade and start the others, or remove them";
 
     private record Queued(Step step, int weight) {}
 
@@ -55,6 +61,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Client client;
     private final RequestReader reader;
     private final LongConsumer growth;
+    private final Semaphore listings;
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private First first = First.ORDINARY;
     private long queued;
@@ -62,9 +69,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private long held;
     private boolean inFlight;
     private boolean ending;
+    private boolean isListing;
+    private boolean hasAwaitedUpgrade;
 
     /** @param growth takes each change of {@link #held} */
-    Connection(DuplexChannel channel, Service service, Client client, LongConsumer growth) {
+    Connection(DuplexChannel channel, Service service, Client client, Semaphore listings, LongConsumer growth) {
+        this.listings = listings;
         this.channel = channel;
         this.service = service;
         this.client = client;
@@ -91,7 +101,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         Request request = (Request) message;
-        add(client.interpret(request.words()), request.weight());
+        Step step = client.interpret(request);
+        add(step, request.weight() + (step instanceof Step.Stored stored ? stored.weight() : 0));
     }
 
     @Override
@@ -159,7 +170,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void account() {
-        long change = (channel.isOpen() ? reader.weight() + queued + unsent : 0) - held;
+        long change = (channel.isOpen() ? reader.weight() + client.held() + queued + unsent : 0) - held;
         held += change;
         growth.accept(change);
     }
@@ -173,16 +184,66 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 break;
             }
             if (next.step() instanceof Step.Stored stored) {
-                run.add(stored.operation());
+                if (!run.isEmpty() && (stored.awaitsReplies() || !isAvailable(run.get(0)))) {
+                    break;
+                }
+                Operation operation = stored.operation();
+                if (!run.isEmpty() && !isAvailable(operation)) {
+                    break;
+                }
+                run.add(operation);
             }
         }
         return run;
     }
 
+    private boolean isAvailable(Operation operation) {
+        return operation.version() == 1 || service.isUpgraded().getAsBoolean();
+    }
+
+    /** The log records that all members are upgraded only along with a command, so this sends empty ones. */
+    private void awaitUpgrade(Operation operation, int tries) {
+        service.log()
+                .append(CommandFormat.command(List.of()))
+                .whenCompleteAsync(
+                        (answer, failure) -> {
+                            if (isAvailable(operation) || !channel.isOpen()) {
+                                resume();
+                            } else if (failure == null && tries > 0) {
+                                channel.eventLoop()
+                                        .schedule(
+                                                () -> awaitUpgrade(operation, tries - 1),
+                                                UPGRADE_MILLIS,
+                                                TimeUnit.MILLISECONDS);
+                            } else {
+                                String why = failure == null
+                                        ? NOT_UPGRADED
+                                        : "the log does not answer; see whether a majority of the members is up";
+                                completed(
+                                        List.of(operation),
+                                        List.of(Reply.error(NO_EFFECT + why)),
+                                        null,
+                                        First.ORDINARY);
+                            }
+                        },
+                        channel.eventLoop());
+    }
+
     private void submit(List<Operation> run) {
         inFlight = true;
-        if (first == First.DUE
-                || run.stream().anyMatch(operation -> operation.kind().writes())) {
+        boolean writes = false;
+        boolean lists = false;
+        for (Operation operation : run) {
+            writes |= operation.kind().writes();
+            lists |= operation.kind().lists();
+        }
+        isListing = lists && isAvailable(run.get(0)) && listings.tryAcquire();
+        if (!isAvailable(run.get(0))) {
+            awaitUpgrade(run.get(0), hasAwaitedUpgrade ? 0 : UPGRADE_TRIES);
+            hasAwaitedUpgrade = true;
+        } else if (lists && !isListing) {
+            channel.eventLoop().schedule(this::resume, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        } else if (first == First.DUE || writes) {
             service.log()
                     .append(CommandFormat.command(run))
                     .whenCompleteAsync(
@@ -193,9 +254,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
                                     First.LARGE),
                             channel.eventLoop());
         } else {
-            long clock = first == First.LARGE ? 0 : service.clock().millis();
+            boolean isTimely = first == First.LARGE;
             service.log()
-                    .read(service.reads(), store -> store.read(run, clock))
+                    .read(
+                            service.reads(),
+                            store -> store.read(
+                                    run,
+                                    isTimely || store.usage().expiring() == 0
+                                            ? 0
+                                            : service.clock().millis()))
                     .whenCompleteAsync(
                             (answer, failure) ->
                                     completed(run, answer == null ? List.of() : answer.value(), failure, First.DUE),
@@ -226,6 +293,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void resume() {
+        if (isListing) {
+            isListing = false;
+            listings.release();
+        }
         inFlight = false;
         proceed();
     }
@@ -235,7 +306,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return Reply.error(
                 operation.kind().writes() && !neverApplied
                         ? "UNKNOWN the command may or may not take effect: " + cause.getMessage()
-                        : "TRYAGAIN the command had no effect: " + cause.getMessage());
+                        : NO_EFFECT + cause.getMessage());
     }
 
     /** Sends these replies of the store, and the local ones among and after them. */
@@ -247,14 +318,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
             Queued next = queue.removeFirst();
             queued -= next.weight();
             last = next.step() instanceof Step.Last;
-            Reply reply = next.step() instanceof Step.Local local
-                    ? local.reply().get()
-                    : next.step() instanceof Step.Last end ? end.reply() : replies.next();
+            Reply reply = next.step().replyFrom(replies);
             if (reply.size() > REPLY_BYTES) {
                 reply = Reply.error(
                         "ERR the reply has " + reply.size() + " bytes, and the limit is 16 MiB; ask for fewer keys");
                 last = true;
                 dropRequests();
+            } else if (client.speaksResp3()) {
+                reply = reply.inResp3();
             }
             out.ensureWritable((int) reply.size());
             reply.parts().forEach(out::writeBytes);

@@ -5,18 +5,22 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.earshot.cli.log.kv.Operation;
 import dev.earshot.cli.log.kv.Operation.Kind;
 import dev.earshot.cli.log.kv.Reply;
-import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The syntax of the commands that the store runs. What is wrong with it never reaches the log. */
 final class DataCommands {
+    /** An error quotes at most this many bytes of a request. */
+    static final int QUOTED = 128;
+
     private DataCommands() {}
 
     /** Null if there is no such command with this name, which is in lower case. */
-    static @Nullable Step parse(String name, List<byte[]> arguments, Clock clock) {
+    static @Nullable Step parse(String name, List<byte[]> arguments) {
+        int count = arguments.size();
         return switch (name) {
             case "get" -> plain(name, Kind.GET, 0, arguments);
             case "mget" -> plain(name, Kind.MGET, 0, arguments);
@@ -24,14 +28,38 @@ final class DataCommands {
             case "dbsize" -> plain(name, Kind.DBSIZE, 0, arguments);
             case "ttl" -> plain(name, Kind.TTL, 0, arguments);
             case "pttl" -> plain(name, Kind.PTTL, 0, arguments);
-            case "mset" -> plain(name, Kind.MSET, 0, arguments);
-            case "del" -> plain(name, Kind.DEL, 0, arguments);
+            case "mset" ->
+                count > 2 && count % 2 == 1 ? Step.wrongArityLater(name) : plain(name, Kind.MSET, 0, arguments);
+            case "del", "unlink" -> plain(name, Kind.DEL, 0, arguments);
             case "append" -> plain(name, Kind.APPEND, 0, arguments);
             case "incr" -> plain(name, Kind.INCRBY, 1, arguments);
             case "decr" -> plain(name, Kind.INCRBY, -1, arguments);
             case "incrby" -> add(name, 1, arguments);
             case "decrby" -> add(name, -1, arguments);
-            case "set" -> arguments.size() < 2 ? Step.wrongArity(name) : set(arguments, clock);
+            case "set" -> count < 2 ? Step.wrongArity(name) : ExpiringCommands.set(arguments);
+            case "setex", "psetex" -> count != 3 ? Step.wrongArity(name) : ExpiringCommands.setFor(name, arguments);
+            case "getex" -> count < 1 ? Step.wrongArity(name) : ExpiringCommands.get(arguments);
+            case "expire", "pexpire", "expireat", "pexpireat" ->
+                count < 2 ? Step.wrongArity(name) : ExpiringCommands.expire(name, arguments);
+            case "expiretime" -> flagged(name, Kind.TTL, Operation.AT, arguments);
+            case "pexpiretime" -> flagged(name, Kind.PTTL, Operation.AT, arguments);
+            case "persist" -> plain(name, Kind.PERSIST, 0, arguments);
+            case "setnx" ->
+                mapped(flagged(name, Kind.SET, Operation.NX, arguments), set -> Reply.integer(set.isNil() ? 0 : 1));
+            case "getset" -> flagged(name, Kind.SET, Operation.GET, arguments);
+            case "getdel" -> plain(name, Kind.GETDEL, 0, arguments);
+            case "delex" -> count < 1 ? Step.wrongArity(name) : deleteIf(arguments);
+            case "delifeq" -> flagged(name, Kind.DELIF, Operation.IF_EQUAL, arguments);
+            case "strlen" -> plain(name, Kind.STRLEN, 0, arguments);
+            case "type" ->
+                count != 1
+                        ? Step.wrongArity(name)
+                        : mapped(
+                                plain(name, Kind.EXISTS, 0, arguments),
+                                found -> Reply.line(found.number() == 0 ? "+none" : "+string"));
+            case "keys" -> plain(name, Kind.KEYS, 0, arguments);
+            case "scan" -> count < 1 ? Step.wrongArity(name) : scan(arguments);
+            case "flushall", "flushdb" -> flush(name, arguments);
             default -> null;
         };
     }
@@ -42,9 +70,20 @@ final class DataCommands {
     }
 
     private static Step plain(String name, Kind kind, long number, List<byte[]> arguments) {
-        return kind.takes(arguments.size())
-                ? new Step.Stored(new Operation(kind, 0, number, arguments))
-                : Step.wrongArity(name);
+        return checked(name, new Operation(kind, 0, number, arguments));
+    }
+
+    private static Step flagged(String name, Kind kind, int flags, List<byte[]> arguments) {
+        return checked(name, new Operation(kind, flags, 0, arguments));
+    }
+
+    private static Step checked(String name, Operation operation) {
+        return operation.kind().takes(operation.arguments().size()) ? new Step.Plain(operation) : Step.wrongArity(name);
+    }
+
+    /** The beginning of a word, for an error. */
+    static String quoted(byte[] word, int most) {
+        return new String(word, 0, Math.min(most, word.length), ISO_8859_1);
     }
 
     private static Step add(String name, int sign, List<byte[]> arguments) {
@@ -60,33 +99,53 @@ final class DataCommands {
                 : plain(name, Kind.INCRBY, sign * amount.getAsLong(), arguments.subList(0, 1));
     }
 
-    private static Step set(List<byte[]> arguments, Clock clock) {
-        int flags = 0;
-        String unit = null;
-        OptionalLong life = OptionalLong.of(0);
-        for (int i = 2; i < arguments.size(); i++) {
-            String option = keyword(arguments.get(i));
-            boolean isUnit = unit == null ? option.equals("ex") || option.equals("px") : option.equals(unit);
-            if (option.equals("nx") && (flags & Operation.XX) == 0) {
-                flags |= Operation.NX;
-            } else if (option.equals("xx") && (flags & Operation.NX) == 0) {
-                flags |= Operation.XX;
-            } else if (option.equals("get")) {
-                flags |= Operation.GET;
-            } else if (isUnit && ++i < arguments.size()) {
-                unit = option;
-                life = Operation.integer(arguments.get(i));
-            } else {
-                return Step.error("ERR syntax error");
+    private static Step mapped(Step step, UnaryOperator<Reply> mapping) {
+        return step instanceof Step.Stored stored ? new Step.Mapped(stored.operation(), mapping) : step;
+    }
+
+    private static Step deleteIf(List<byte[]> arguments) {
+        List<byte[]> key = arguments.subList(0, 1);
+        if (arguments.size() != 3) {
+            return arguments.size() == 1 ? plain("delex", Kind.DEL, 0, key) : Step.wrongArityLater("delex");
+        }
+        List<byte[]> both = List.of(arguments.get(0), arguments.get(2));
+        return switch (keyword(arguments.get(1))) {
+            case "ifeq" -> flagged("delex", Kind.DELIF, Operation.IF_EQUAL, both);
+            case "ifne" -> flagged("delex", Kind.DELIF, Operation.IF_UNEQUAL, both);
+            default -> Step.error("ERR Invalid condition. Use IFEQ or IFNE");
+        };
+    }
+
+    private static Step flush(String name, List<byte[]> options) {
+        return options.isEmpty()
+                        || (options.size() == 1 && keyword(options.get(0)).matches("a?sync"))
+                ? plain(name, Kind.FLUSHALL, 0, List.of())
+                : Step.syntaxError();
+    }
+
+    private static Step scan(List<byte[]> arguments) {
+        long cursor;
+        try {
+            cursor = Long.parseUnsignedLong(keyword(arguments.get(0)));
+        } catch (NumberFormatException e) {
+            return Step.error("ERR invalid cursor");
+        }
+        byte[] pattern = {'*'};
+        byte[] count = {'1', '0'};
+        boolean wantsStrings = true;
+        for (int i = 1; i < arguments.size(); i += 2) {
+            switch (i + 1 < arguments.size() ? keyword(arguments.get(i)) : "") {
+                case "match" -> pattern = arguments.get(i + 1);
+                case "type" -> wantsStrings = keyword(arguments.get(i + 1)).equals("string");
+                case "count" -> count = arguments.get(i + 1);
+                default -> {
+                    return Step.syntaxError();
+                }
+            }
+            if (Operation.integer(count).orElse(0) < 1) {
+                return Operation.integer(count).isEmpty() ? Step.reply(Reply.NO_INTEGER) : Step.syntaxError();
             }
         }
-        if (life.isEmpty()) {
-            return Step.reply(Reply.NO_INTEGER);
-        }
-        long scale = "ex".equals(unit) ? 1000 : 1;
-        if (unit != null && (life.getAsLong() <= 0 || life.getAsLong() > (Long.MAX_VALUE - clock.millis()) / scale)) {
-            return Step.error("ERR invalid expire time in 'set' command");
-        }
-        return new Step.Stored(new Operation(Kind.SET, flags, life.getAsLong() * scale, arguments.subList(0, 2)));
+        return plain("scan", Kind.SCAN, wantsStrings ? cursor : Long.MAX_VALUE, List.of(pattern, count));
     }
 }

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.earshot.cli.console.InputException;
 import dev.earshot.cli.log.kv.CommandFormat;
+import dev.earshot.cli.log.kv.KeyValueStore;
+import dev.earshot.cli.log.kv.Operation;
 import dev.earshot.cli.log.kv.Reply;
+import dev.earshot.log.Read;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
@@ -15,6 +18,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -23,9 +27,12 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
 
 /** The port for Redis clients. One thread serves all connections, and keeps their memory within a common budget. */
 @SuppressWarnings("FutureReturnValueIgnored") // they end with their channel or thread
@@ -33,6 +40,14 @@ public final class RespServer implements AutoCloseable {
     private static final int CONNECTIONS = 1024;
     private static final int HELD_BYTES = 256 << 20;
     private static final int AUTH_SECONDS = 10;
+    /** A silent client is probed after this time, and dropped after as long again. */
+    private static final int KEEP_ALIVE_SECONDS = 300;
+
+    private static final int PROBES = 3;
+    /** The replies of KEYS and SCAN take memory before the budget counts them, so only so many run at once. */
+    private static final int LISTINGS = 2;
+
+    private static final int SKEW_STEP_MILLIS = 1000;
 
     /** How many connections there may be, and how many bytes of requests and replies they may hold together. */
     record Budget(int connections, long bytes) {}
@@ -40,6 +55,7 @@ public final class RespServer implements AutoCloseable {
     private final EventLoopGroup thread = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("earshot-resp", true), NioIoHandler.newFactory());
     private final Set<Connection> connections = new HashSet<>();
+    private final Semaphore listings = new Semaphore(LISTINGS);
     private final Service service;
     private final Access access;
     private final Budget budget;
@@ -103,12 +119,17 @@ public final class RespServer implements AutoCloseable {
                     .addListener(ChannelFutureListener.CLOSE);
             return;
         }
+        // where the platform lacks these options, its own times stay
+        channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), KEEP_ALIVE_SECONDS);
+        channel.config()
+                .setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), KEEP_ALIVE_SECONDS / PROBES);
+        channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
         if (access.tls() != null) {
             channel.pipeline().addLast(access.tls().newHandler(channel.alloc()));
         }
         Client client = new Client(
                 service, access.password() == null ? null : access.password().getBytes(UTF_8), ++accepted);
-        Connection connection = new Connection(channel, service, client, this::grown);
+        Connection connection = new Connection(channel, service, client, listings, this::grown);
         connections.add(connection);
         var deadline = thread.schedule(
                 () -> client.isAuthenticated() ? null : channel.close(), AUTH_SECONDS, TimeUnit.SECONDS);
@@ -127,13 +148,29 @@ public final class RespServer implements AutoCloseable {
         }
     }
 
-    /** The time of an idle log stands still, so the leader moves it when a key is due. */
+    /** The time of an idle log stands still, so the leader moves it when a key is due. It also records the skew. */
     void reclaim() {
-        if (tick.isDone()
-                && service.store().usage().firstDeadline() < service.clock().millis()
-                && service.log().status().isLeader()) {
-            tick = service.log().append(CommandFormat.command(List.of()));
+        if (tick.isDone()) {
+            tick = service.log()
+                    .read(Read.STALE, this::upkeep)
+                    .thenCompose(due -> due.value()
+                            .map(service.log()::append)
+                            .orElseGet(() -> CompletableFuture.completedFuture(null)));
         }
+    }
+
+    /** Runs on the log's thread, so that the clients' thread does not wait for the clock. */
+    private Optional<byte[]> upkeep(KeyValueStore store) {
+        if (!service.log().status().isLeader()) {
+            return Optional.empty();
+        }
+        long skew = (service.skew().getAsLong() + SKEW_STEP_MILLIS - 1) / SKEW_STEP_MILLIS * SKEW_STEP_MILLIS;
+        if (skew != store.usage().skew() && service.isUpgraded().getAsBoolean()) {
+            return Optional.of(CommandFormat.command(List.of(new Operation(Operation.Kind.SKEW, 0, skew, List.of()))));
+        }
+        return store.usage().firstDeadline() < service.clock().millis()
+                ? Optional.of(CommandFormat.command(List.of()))
+                : Optional.empty();
     }
 
     /** Closes the port and all connections. */

@@ -1,10 +1,12 @@
 package dev.earshot.cli.log.resp;
 
 import dev.earshot.cli.log.kv.KeyValueStore;
+import dev.earshot.log.Internals;
 import dev.earshot.log.LogStatus;
 import dev.earshot.log.Read;
 import dev.earshot.log.ReplicatedLog;
-import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -12,11 +14,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * The store at one member, as its connections share it.
  *
  * @param store the state machine of the log
+ * @param clock the time that the log would give a command now
+ * @param skew how many milliseconds that is ahead of the members' clocks
+ * @param isUpgraded whether all members read version 2 of the store's formats
  * @param isDurable whether the log is on disk
  * @param maxBytes above this size of the store, this member accepts no command that adds to it
  */
@@ -24,11 +31,27 @@ public record Service(
         ReplicatedLog<KeyValueStore> log,
         KeyValueStore store,
         Read reads,
-        Clock clock,
+        InstantSource clock,
+        LongSupplier skew,
+        BooleanSupplier isUpgraded,
         boolean isDurable,
         long maxBytes) {
     /** The version whose replies it gives. Clients choose their commands by it. */
     static final String REDIS_VERSION = "7.0.0";
+
+    /** With the log's own clock. */
+    public static Service of(
+            ReplicatedLog<KeyValueStore> log, KeyValueStore store, Read reads, boolean isDurable, long maxBytes) {
+        return new Service(
+                log,
+                store,
+                reads,
+                () -> Instant.ofEpochMilli(Internals.millis(log)),
+                () -> Internals.skew(log),
+                () -> Internals.level(log) >= 2,
+                isDurable,
+                maxBytes);
+    }
 
     /** What CONFIG GET finds. */
     Map<String, String> configuration() {
@@ -59,6 +82,7 @@ public record Service(
                         "commit_index:" + status.commitIndex(),
                         "applied_index:" + status.appliedIndex(),
                         "lag:" + status.lag(),
+                        "clock_skew_ms:" + usage.skew(),
                         "reads:" + reads.name().toLowerCase(Locale.ROOT)));
         sections.put(
                 "Keyspace",

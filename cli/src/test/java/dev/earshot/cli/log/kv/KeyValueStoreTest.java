@@ -37,15 +37,15 @@ class KeyValueStoreTest {
 
     private final KeyValueStore store = new KeyValueStore();
 
-    private static List<byte[]> words(String... words) {
+    static List<byte[]> words(String... words) {
         return Stream.of(words).map(word -> word.getBytes(ISO_8859_1)).toList();
     }
 
-    private static Operation operation(Kind kind, long number, String... words) {
+    static Operation operation(Kind kind, long number, String... words) {
         return new Operation(kind, 0, number, words(words));
     }
 
-    private static String text(List<Reply> replies) {
+    static String text(List<Reply> replies) {
         StringBuilder text = new StringBuilder();
         replies.forEach(reply -> reply.parts().forEach(part -> text.append(new String(part, ISO_8859_1))));
         return text.toString().replace("\r\n", " ").strip();
@@ -55,15 +55,19 @@ class KeyValueStoreTest {
         return text(CommandFormat.replies(store.apply(CommandFormat.command(List.of(operations)))));
     }
 
-    private static byte[] bytes(Snapshot snapshot) throws IOException {
+    static byte[] bytes(Snapshot snapshot) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         snapshot.writeTo(out);
         return out.toByteArray();
     }
 
     private static byte[] frozen(String name) throws IOException {
+        return frozen(1, name);
+    }
+
+    static byte[] frozen(int version, String name) throws IOException {
         Properties all = new Properties();
-        try (InputStream in = KeyValueStoreTest.class.getResourceAsStream("version-1.properties")) {
+        try (InputStream in = KeyValueStoreTest.class.getResourceAsStream("version-" + version + ".properties")) {
             all.load(in);
         }
         return HexFormat.of().parseHex(all.getProperty(name));
@@ -108,12 +112,12 @@ class KeyValueStoreTest {
                 .isEmpty();
         assertThat(store.usage().keys()).isZero();
 
-        command[2] = 2;
+        command[2] = 3;
         assertThatThrownBy(() -> store.apply(command))
                 .hasMessage(
-                        "a command of the key-value store has version 2, and this Earshot reads version 1; upgrade this member");
-        assertThatThrownBy(() -> store.restore(new ByteArrayInputStream(new byte[] {2})))
-                .hasMessageStartingWith("a snapshot of the key-value store has version 2");
+                        "a command of the key-value store has version 3, and this Earshot reads versions 1 to 2; upgrade this member");
+        assertThatThrownBy(() -> store.restore(new ByteArrayInputStream(new byte[] {3})))
+                .hasMessageStartingWith("a snapshot of the key-value store has version 3");
         byte[] cut = Arrays.copyOf(frozen("snapshot"), frozen("snapshot").length - 1);
         assertThatThrownBy(() -> store.restore(new ByteArrayInputStream(cut))).isInstanceOf(IOException.class);
     }

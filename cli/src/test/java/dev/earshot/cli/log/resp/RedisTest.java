@@ -13,18 +13,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Redis 7 or newer is the reference, and its tools are the clients. Without them on PATH, the tests are skipped. */
 @Tag("heavy")
 class RedisTest {
-    private static final List<String> KEYS = List.of("a", "b", "c", "", "\377\r\n");
+    private static final List<String> KEYS = List.of("a", "b", "ab]ab", "", "\377\r\n");
     private static final List<String> VALUES = List.of(
             "0",
             "1",
@@ -55,8 +60,37 @@ class RedisTest {
             "EX x",
             "EX 9223372036854775",
             "PX 9223372036854775807",
+            "KEEPTTL",
+            "EXAT 5000000000",
+            "pxat 5000000000499",
+            "PXAT 0",
+            "persist",
             "EX",
             "what");
+
+    private static final List<String> TIMES =
+            List.of("50000", "500000000", "0", "-1", "x", "9223372036854775807", "-9223372036854775808");
+    private static final List<String> DATES = List.of("5000000000", "5000000000500", "6000000000000", "1", "-1", "x");
+    private static final List<String> CONDITIONS = List.of("NX", "xx", "GT", "lt", "what");
+    private static final List<String> WILDCARDS =
+            List.of("*", "*", "*", "?", "a", "b", "[", "]", "[^", "a-c", "c-a", "\\");
+
+    /** Lower-case letters stand for keys, values, options, times, dates, conditions and patterns. */
+    private static final String SHAPES = """
+        GET k,get k,SET k v,SET k v o,SET k v o o,Set k v o o o,DEL k,DEL k k k,EXISTS k k,INCR k,DECR k
+        INCRBY k v,DECRBY k v,APPEND k v,MGET k k k,MSET k v k v,DBSIZE,TTL k,PTTL k,PING,PING v,ECHO v
+        SELECT 0,SELECT 1,CLIENT SETNAME k,CLIENT GETNAME,HELLO x,HELLO 4,NOSUCH k k,CLIENT nosuch
+        MULTI,MULTI,MULTI,EXEC,EXEC,EXEC,EXEC,EXEC,EXEC,EXEC,DISCARD,WATCH k,WATCH k k,UNWATCH
+        EXPIRE k t,EXPIRE k t nx,PEXPIRE k 500000000 xx,EXPIREAT k d c,PEXPIREAT k d,PEXPIREAT k d c c
+        EXPIRETIME k,PEXPIRETIME k,PERSIST k,SETEX k t v,PSETEX k 500000000 v,SETNX k v,GETSET k v,UNLINK k k
+        GETEX k,GETEX k o,GETEX k o o,GETEX k PXAT d,GETDEL k,STRLEN k,TYPE k,FLUSHALL,FLUSHDB async
+        KEYS p,KEYS p,SCAN 0 COUNT 999 MATCH p,SCAN 0 TYPE hash COUNT 999,SCAN x,SCAN 0 COUNT 0
+        CONFIG GET databas*""";
+    /** By a request that only servers with these commands take: Redis 8.4, or Valkey 9. */
+    private static final Map<String, String> NEWER_SHAPES = new TreeMap<>(Map.of(
+            "SET a b IFEQ c", "SET k 1,SET k v IFEQ 1,SET k v o IFEQ v,SET k v o o ifeq 1,SET k v PXAT d",
+            "DELEX a", "DELEX k,DELEX k IFEQ 1,DELEX k ifne v,SET k v o IFNE 1",
+            "DELIFEQ a b", "DELIFEQ k 1,DELIFEQ k v"));
 
     private final Served served = new Served();
 
@@ -109,46 +143,21 @@ class RedisTest {
     }
 
     /** Without AUTH: Redis sends no reply to a failed one while earlier replies are unsent. */
-    private static List<String> request(SplittableRandom random) {
-        String shape = any(
-                random,
-                List.of(
-                        "GET k",
-                        "get k",
-                        "SET k v",
-                        "SET k v o",
-                        "SET k v o o",
-                        "Set k v o o o",
-                        "DEL k",
-                        "DEL k k k",
-                        "EXISTS k k",
-                        "INCR k",
-                        "DECR k",
-                        "INCRBY k v",
-                        "DECRBY k v",
-                        "APPEND k v",
-                        "MGET k k k",
-                        "MSET k v k v",
-                        "DBSIZE",
-                        "TTL k",
-                        "PTTL k",
-                        "PING",
-                        "PING v",
-                        "ECHO v",
-                        "SELECT 0",
-                        "SELECT 1",
-                        "CLIENT SETNAME k",
-                        "CLIENT GETNAME",
-                        "HELLO x",
-                        "HELLO 4",
-                        "NOSUCH k k",
-                        "CLIENT nosuch"));
+    private static List<String> request(SplittableRandom random, List<String> shapes) {
+        String shape = any(random, shapes);
         List<String> words = new ArrayList<>();
         for (String part : shape.split(" ")) {
             switch (part) {
                 case "k" -> words.add(any(random, KEYS));
                 case "v" -> words.add(any(random, VALUES));
                 case "o" -> words.addAll(List.of(any(random, OPTIONS).split(" ")));
+                case "t" -> words.add(any(random, TIMES));
+                case "d" -> words.add(any(random, DATES));
+                case "c" -> words.add(any(random, CONDITIONS));
+                case "p" ->
+                    words.add(Stream.generate(() -> any(random, WILDCARDS))
+                            .limit(random.nextInt(6))
+                            .collect(Collectors.joining()));
                 default -> words.add(part);
             }
         }
@@ -165,43 +174,98 @@ class RedisTest {
         StringBuilder line = new StringBuilder();
         for (String word : words) {
             line.append('"');
-            word.chars().forEach(c -> line.append(c < ' ' || c > '~' ? "\\x%02x".formatted(c) : Character.toString(c)));
+            word.chars()
+                    .forEach(c -> line.append(
+                            c < ' ' || c > '~' || c == '\\' ? "\\x%02x".formatted(c) : Character.toString(c)));
             line.append("\" ");
         }
         return line + (words.size() % 2 == 0 ? "\n" : "\r\n");
     }
 
-    @Test
-    void random_pipelines_get_the_replies_of_redis() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void random_pipelines_of_two_clients_get_the_replies_of_redis(int protocol) throws IOException {
         int[] port = new int[1];
         Process redis = redis(port);
-        try (Wire reference = new Wire(port[0])) {
-            Wire ours = served.connect(1);
+        try (Wire first = new Wire(port[0]);
+                Wire second = new Wire(port[0])) {
+            List<Pair> clients = List.of(new Pair(served.connect(1), first), new Pair(served.connect(2), second));
+            for (Pair client : clients) {
+                client.ours.ask("HELLO " + protocol);
+                client.reference.ask("HELLO " + protocol);
+            }
+            List<String> shapes = shapes(first);
             for (int seed = 0; seed < 2000; seed++) {
                 SplittableRandom random = new SplittableRandom(seed);
-                List<List<String>> requests = Stream.generate(() -> request(random))
-                        .limit(1 + random.nextInt(50))
-                        .toList();
-                StringBuilder bytes = new StringBuilder();
-                requests.forEach(words -> bytes.append(random.nextInt(8) == 0 ? inline(words) : Wire.request(words)));
-                reference.send(bytes.toString());
-                ours.send(bytes.toString());
-                for (List<String> request : requests) {
-                    assertThat(timeless(request, ours.reply()))
-                            .as("seed %d: %s", seed, request)
-                            .isEqualTo(timeless(request, reference.reply()));
-                }
+                clients.get(random.nextInt(2)).compare(seed, random, shapes);
             }
         } finally {
             redis.destroyForcibly().onExit().join();
         }
     }
 
-    /** A time to live counts by its number of digits. */
-    private static String timeless(List<String> request, String reply) {
-        return request.get(0).endsWith("TTL") && reply.matches(":\\d+")
-                ? ":" + ("" + (Long.parseLong(reply.substring(1)) - 1)).length() + " digits"
-                : reply;
+    private static List<String> shapes(Wire reference) throws IOException {
+        List<String> shapes = new ArrayList<>(List.of(SHAPES.split("[,\n]")));
+        for (Map.Entry<String, String> newer : NEWER_SHAPES.entrySet()) {
+            if (!reference.ask(newer.getKey()).get(0).startsWith("-")) {
+                shapes.addAll(List.of(newer.getValue().split(",")));
+            }
+        }
+        if (reference.ask("INFO server").get(0).contains("valkey_version")) {
+            // unlike Redis, Valkey fails a transaction at a MULTI or WATCH inside it, and checks a time first
+            shapes.removeIf(shape -> shape.equals("MULTI") || shape.startsWith("GETEX"));
+        }
+        return shapes;
+    }
+
+    /** One client's connections to both servers. */
+    private static final class Pair {
+        final Wire ours;
+        final Wire reference;
+        private final List<String> queued = new ArrayList<>();
+
+        Pair(Wire ours, Wire reference) {
+            this.ours = ours;
+            this.reference = reference;
+        }
+
+        void compare(int seed, SplittableRandom random, List<String> shapes) throws IOException {
+            List<List<String>> requests = Stream.generate(() -> request(random, shapes))
+                    .limit(1 + random.nextInt(50))
+                    .toList();
+            StringBuilder bytes = new StringBuilder();
+            requests.forEach(words -> bytes.append(random.nextInt(8) == 0 ? inline(words) : Wire.request(words)));
+            reference.send(bytes.toString());
+            ours.send(bytes.toString());
+            for (List<String> request : requests) {
+                String expected = comparable(reference, request.get(0));
+                assertThat(comparable(ours, request.get(0)))
+                        .as("seed %d: %s of %s", seed, request, requests)
+                        .isEqualTo(expected);
+                if (expected.equals("+QUEUED")) {
+                    queued.add(request.get(0));
+                } else if (request.get(0).equals("MULTI") && expected.equals("+OK")) {
+                    queued.clear();
+                }
+            }
+        }
+
+        /** The next reply, with keys in order, and of a time that depends on the clock only its number of digits. */
+        private String comparable(Wire wire, String command) throws IOException {
+            String line = wire.line();
+            if (line.matches(":\\d+")
+                    && (command.endsWith("TTL") || (command.endsWith("TIME") && line.charAt(1) < '5'))) {
+                return ":" + ("" + (Long.parseLong(line.substring(1)) - 1000)).length() + " digits";
+            }
+            if (!line.matches("\\*\\d+")) {
+                return wire.reply(line);
+            }
+            List<String> elements = new ArrayList<>();
+            for (int i = 0; i < Integer.parseInt(line.substring(1)); i++) {
+                elements.add(comparable(wire, command.equals("EXEC") ? queued.get(i) : command));
+            }
+            return (command.matches("KEYS|SCAN") ? elements.stream().sorted().toList() : elements).toString();
+        }
     }
 
     private String run(String input, String name, RespServer server, String arguments) throws IOException {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -76,7 +77,7 @@ class RespServerTest {
         Wire wire = served.connect(0);
 
         assertThat(wire.ask(
-                        "GET", "SET a b NX XX", "SET a b EX 0", "SET a b PX 01", "FLY a\r\n+b", "SELECT 1", "HELLO 3"))
+                        "GET", "SET a b NX XX", "SET a b EX 0", "SET a b PX 01", "FLY a\r\n+b", "SELECT 1", "HELLO 4"))
                 .containsExactly(
                         "-ERR wrong number of arguments for 'get' command",
                         "-ERR syntax error",
@@ -269,6 +270,93 @@ class RespServerTest {
         assertThat(wire.ask("INCR a").get(0)).startsWith("-UNKNOWN the command may or may not take effect: ");
         assertThat(wire.ask("GET a").get(0)).startsWith("-TRYAGAIN the command had no effect: ");
         assertThat(stale.ask("GET a")).containsExactly("$1 1");
+    }
+
+    @Test
+    void the_protocol_changes_between_two_replies_of_a_pipeline() throws IOException {
+        assertThat(served.connect(0)
+                        .ask(
+                                "SET a $-1\r\n",
+                                "GET b",
+                                "HELLO 3",
+                                "GET b",
+                                "MGET b a b",
+                                "CONFIG GET d?t*",
+                                "INFO none",
+                                "CONFIG HELP",
+                                "HELLO 2",
+                                "GET b"))
+                .map(reply -> reply.replaceAll("\\$6 server.*proto (:\\d).*", "$1"))
+                .containsExactly(
+                        "+OK",
+                        "$-1",
+                        "%7 :3",
+                        "_",
+                        "*3 _ $5 $-1\r\n _",
+                        "%1 $9 databases $1 1",
+                        "=4 txt:",
+                        "*1 +CONFIG GET <pattern> [<pattern> ...]",
+                        "*14 :2",
+                        "$-1");
+    }
+
+    @Test
+    @Tag("medium")
+    void new_commands_and_the_skew_stay_out_of_the_log_until_all_members_are_upgraded() throws IOException {
+        AtomicBoolean isUpgraded = new AtomicBoolean();
+        List<RespServer> servers = Stream.of(0, 1, 2)
+                .map(p -> served.serve(new Service(
+                        served.logs.get(p),
+                        served.stores.get(p),
+                        Read.LINEARIZABLE,
+                        Clock.systemUTC(),
+                        () -> 59_500,
+                        isUpgraded::get,
+                        false,
+                        Long.MAX_VALUE)))
+                .toList();
+        Wire wire = served.connect(servers.get(0));
+        String waits =
+                "-TRYAGAIN the command had no effect: it needs Earshot 0.5.0 at every member; upgrade and start the others, or remove them";
+
+        assertThat(wire.ask("SET a 1", "GETDEL a", "INCR a", "MULTI", "DEL a", "EXEC", "WATCH a", "GET a"))
+                .containsExactly("+OK", waits, ":2", "+OK", "+QUEUED", waits, waits, "$1 2");
+        assertThat(served.stores.get(0).usage().skew()).isZero();
+
+        isUpgraded.set(true);
+        assertThat(wire.ask("MULTI", "DEL a", "EXEC", "GETDEL a"))
+                .as("after a WATCH that failed")
+                .endsWith("*-1", "$1 2");
+        for (int tries = 0; tries < 1000 && served.stores.get(0).usage().skew() == 0; tries++) {
+            servers.forEach(RespServer::reclaim);
+            applied(0);
+        }
+        assertThat(wire.ask("INFO replication").get(0)).contains("clock_skew_ms:60000");
+    }
+
+    @Test
+    void writes_depend_on_the_value_and_keep_or_change_the_deadline() throws IOException {
+        Wire wire = served.connect(0);
+
+        assertThat(wire.ask(
+                        "SET a 1 IFEQ 1",
+                        "SET a 1 IFNE 1 EXAT 5000000000",
+                        "SET a 2 IFEQ 1 KEEPTTL GET",
+                        "EXPIRE a 9 GT",
+                        "PEXPIRETIME a",
+                        "GETEX a PERSIST",
+                        "TTL a",
+                        "SCAN 0 MATCH [^b]"))
+                .containsExactly("$-1", "+OK", "$1 1", ":0", ":5000000000000", "$1 2", ":-1", "*2 $1 0 *1 $1 a");
+        assertThat(wire.ask(
+                        "SET a 3 NX IFEQ 2",
+                        "SET a 3 IFEQ",
+                        "DELEX a IFEQ 1",
+                        "DELIFEQ a 1",
+                        "DELIFEQ a 2",
+                        "SET a 1 PXAT 1",
+                        "TYPE a"))
+                .containsExactly("-ERR syntax error", "-ERR syntax error", ":0", ":0", ":1", "+OK", "+none");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Three members of the store in this JVM, and the ports and connections that a test opens to them. */
@@ -20,12 +21,16 @@ final class Served implements AutoCloseable {
 
     final LocalGroup group;
     final List<ReplicatedLog<KeyValueStore>> logs = new ArrayList<>();
-    final List<KeyValueStore> stores = List.of(new KeyValueStore(), new KeyValueStore(), new KeyValueStore());
+    final List<KeyValueStore> stores = Arrays.asList(new KeyValueStore(), new KeyValueStore(), new KeyValueStore());
     private final List<RespServer> servers = new ArrayList<>();
     private final List<Wire> wires = new ArrayList<>();
 
     Served(LogHost.Builder builder) {
-        group = builder.inMemory().local(3);
+        this(builder.inMemory().local(3));
+    }
+
+    Served(LocalGroup group) {
+        this.group = group;
         for (int p = 0; p < 3; p++) {
             logs.add(group.host(p).open(KeyValueStore.LOG, stores.get(p)));
         }
@@ -37,11 +42,24 @@ final class Served implements AutoCloseable {
     }
 
     Service service(int member, Read reads, Clock clock, long maxBytes) {
-        return new Service(logs.get(member), stores.get(member), reads, clock, false, maxBytes);
+        return new Service(
+                logs.get(member),
+                stores.get(member),
+                reads,
+                clock,
+                () -> 0,
+                service(member).isUpgraded(),
+                false,
+                maxBytes);
     }
 
     Service service(int member) {
-        return service(member, Read.LINEARIZABLE, Clock.systemUTC(), Long.MAX_VALUE);
+        return Service.of(logs.get(member), stores.get(member), Read.LINEARIZABLE, false, Long.MAX_VALUE);
+    }
+
+    void restart(int member) {
+        stores.set(member, new KeyValueStore());
+        logs.set(member, group.restart(member).open(KeyValueStore.LOG, stores.get(member)));
     }
 
     RespServer own(RespServer server) {

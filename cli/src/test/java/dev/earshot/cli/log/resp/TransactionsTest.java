@@ -2,16 +2,15 @@ package dev.earshot.cli.log.resp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.log.Read;
 import java.io.IOException;
+import java.time.Clock;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class TransactionsTest {
-    private static final String REFUSED = "-ERR transactions are not supported, so this command has no effect;"
-            + " send DISCARD, then the commands without MULTI";
-    private static final String ABORTED =
-            "-EXECABORT transactions are not supported, so no command since MULTI had an effect";
+    private static final String ABORTED = "-EXECABORT Transaction discarded because of previous errors.";
 
     private final Served served = new Served();
 
@@ -21,27 +20,50 @@ class TransactionsTest {
     }
 
     @Test
-    void of_a_pipeline_only_the_commands_around_a_transaction_take_effect() throws IOException {
+    void queued_commands_run_at_exec_and_only_a_refused_one_stops_the_others() throws IOException {
         Wire wire = served.connect(0);
 
-        assertThat(wire.ask("SET d 100", "MULTI", "DEL d", "DISCARD", "INCR d", "DISCARD"))
-                .containsExactly("+OK", "+OK", REFUSED, "+OK", ":101", "-ERR DISCARD without MULTI");
-        assertThat(wire.ask("multi", "DECRBY d 10", "exec", "INCR d", "EXEC"))
-                .containsExactly("+OK", REFUSED, ABORTED, ":102", "-ERR EXEC without MULTI");
+        assertThat(wire.ask("SET d 100", "MULTI", "DEL d", "CLIENT SETNAME me", "DISCARD", "CLIENT GETNAME", "EXEC"))
+                .containsExactly("+OK", "+OK", "+QUEUED", "+QUEUED", "+OK", "$-1", "-ERR EXEC without MULTI");
+        assertThat(wire.ask("MULTI", "DECRBY d 10", "PING", "SET d 1 what", "MGET d e", "SETNX d 1", "EXEC"))
+                .endsWith("*5 :90 +PONG -ERR syntax error *2 $2 90 $-1 :0");
+        assertThat(wire.ask("MULTI", "DEL d", "GET", "EXEC", "GET d")).endsWith(ABORTED, "$2 90");
     }
 
     @Test
-    void no_error_ends_a_transaction_whose_commands_come_one_by_one() throws IOException {
-        Wire wire = served.connect(0);
-        wire.ask("MULTI");
+    void a_watch_sees_each_change_at_another_member_even_if_it_is_taken_back() throws IOException {
+        Wire wire = served.connect(1);
+        Wire other = served.connect(2);
+        other.ask("SET a 1");
 
-        for (String request :
-                List.of("MULTI", "DISCARD it", "RESET", "SET", "GET d", "HELLO 2 SETNAME me", "CLIENT SETNAME me")) {
-            assertThat(wire.ask(request)).containsExactly(REFUSED);
-            assertThat(wire.ask("SET d 1")).containsExactly(REFUSED);
+        for (String change :
+                List.of("SET a 1", "SET b 1,DEL b", "MULTI,SET b 1,DEL b,EXEC", "EXPIRE a 9999", "FLUSHALL")) {
+            wire.ask("WATCH a b");
+            other.ask("SET c 1", "DEL b c", "SET a 2 NX");
+            assertThat(wire.ask("MULTI", "SET n 1", "EXEC", "WATCH a b")).endsWith("*1 +OK", "+OK");
+            other.ask(change.split(","));
+            assertThat(wire.ask("WATCH a", "MULTI", "SET m 1", "EXEC", "GET m"))
+                    .as(change)
+                    .endsWith("*-1", "$-1");
         }
+        assertThat(wire.ask("WATCH a", "SET a 1", "UNWATCH", "WATCH a", "MULTI", "INCR a", "EXEC"))
+                .endsWith("*1 :2");
+    }
 
-        assertThat(wire.ask("EXEC", "DBSIZE", "CLIENT GETNAME")).containsExactly(ABORTED, ":0", "$-1");
+    @Test
+    void a_transaction_beyond_a_limit_has_no_effect() throws IOException {
+        Wire wire = served.connect(0);
+        String largest = "SET a " + "x".repeat((1 << 20) - 2 * 32 - 3 * 4 - "SETa".length());
+
+        assertThat(wire.ask("MULTI", largest, "EXEC")).endsWith("*1 +OK");
+        assertThat(wire.ask("MULTI", "INCR n", largest, "EXEC"))
+                .endsWith("-ERR the limit of a transaction, with its watched keys, is 1 MiB; split it", ABORTED);
+        assertThat(wire.ask("MULTI", "INCR n", "MGET a a a", "EXEC", "GET n"))
+                .endsWith("-EXECABORT Transaction discarded because its replies exceed 2 MiB; split it", "$-1");
+
+        Wire full = served.connect(served.serve(served.service(0, Read.STALE, Clock.systemUTC(), 100)));
+        assertThat(full.ask("MULTI", "INCR n", "EXEC")).endsWith(ABORTED);
+        assertThat(full.ask("MULTI", "DELEX a IFNE y", "EXEC")).endsWith("*1 :1");
     }
 
     @Test
@@ -50,7 +72,7 @@ class TransactionsTest {
         Wire open = served.connect(server);
         Wire other = served.connect(server);
 
-        assertThat(open.ask("MULTI", "INCR d")).containsExactly("+OK", REFUSED);
+        assertThat(open.ask("MULTI", "INCR d")).containsExactly("+OK", "+QUEUED");
         assertThat(other.ask("INCR d")).containsExactly(":1");
         assertThat(open.send("QUIT\r\nINCR d\r\n").rest()).isEqualTo("+OK\r\n");
         assertThat(other.ask("INCR d")).containsExactly(":2");

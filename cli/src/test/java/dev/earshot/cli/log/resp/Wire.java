@@ -57,6 +57,10 @@ public final class Wire implements AutoCloseable {
 
     /** Its lines, apart by blanks. */
     String reply() throws IOException {
+        return reply(line());
+    }
+
+    String line() throws IOException {
         StringBuilder read = new StringBuilder();
         for (int next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0) {
@@ -64,14 +68,18 @@ public final class Wire implements AutoCloseable {
             }
             read.append((char) next);
         }
-        String line = read.substring(0, read.length() - 1);
-        int count = line.matches("[$*]\\d+") ? Integer.parseInt(line.substring(1)) : -1;
-        if (count < 0 || line.equals("*0")) {
+        return read.substring(0, read.length() - 1);
+    }
+
+    /** The reply that began with this line. */
+    String reply(String line) throws IOException {
+        int count = line.matches("[$*%=]\\d+") ? Integer.parseInt(line.substring(1)) : -1;
+        if (count < 0 || line.matches("[*%]0")) {
             return line;
         }
         return line + " "
-                + (line.startsWith("*")
-                        ? String.join(" ", replies(count))
+                + (line.matches("[*%].*")
+                        ? String.join(" ", replies(line.startsWith("%") ? 2 * count : count))
                         : new String(in.readNBytes(count + 2), 0, count, ISO_8859_1));
     }
 

@@ -1,0 +1,72 @@
+package dev.earshot.cli.log.kv;
+
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** One KEYS or SCAN. A cursor is the number of a bucket, so it is valid at any member and at any later time. */
+final class Listing {
+    /** With this, the effort bounds a reply to 16 MiB. */
+    private static final int STEPS_PER_BYTE = 4;
+    /** SCAN takes no further bucket after so many steps, whatever its COUNT. */
+    private static final int PAGE_STEPS = Effort.STEPS / 16;
+
+    private static final Reply TOO_MUCH =
+            Reply.error("ERR listing these keys would hold up the log; use SCAN, with a simple pattern");
+
+    private final Keyspace keys;
+    private final Glob pattern;
+    private final ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+    private int found;
+
+    Listing(Keyspace keys, String pattern) {
+        this.keys = keys;
+        this.pattern = new Glob(pattern, keys.effort);
+    }
+
+    Reply all() {
+        for (int bucket = 0; bucket < Keyspace.BUCKETS && !keys.effort.isExhausted(); bucket++) {
+            visit(bucket);
+        }
+        return keys.effort.isExhausted() ? TOO_MUCH : matches();
+    }
+
+    Reply page(long cursor, long count) {
+        int bucket = cursor < 0 || cursor > Keyspace.BUCKETS ? Keyspace.BUCKETS : (int) cursor;
+        long enough = keys.effort.spent() + PAGE_STEPS;
+        for (long left = count; bucket < Keyspace.BUCKETS; bucket++) {
+            int size = keys.namesIn(bucket).size();
+            if (size > 0 && (left <= 0 || keys.effort.spent() > enough)) {
+                break;
+            }
+            visit(bucket);
+            left -= size;
+        }
+        return keys.effort.isExhausted()
+                ? TOO_MUCH
+                : Reply.array(List.of(Reply.bulk(Integer.toString(bucket % Keyspace.BUCKETS)), matches()));
+    }
+
+    private void visit(int bucket) {
+        List<String> matching = new ArrayList<>();
+        keys.effort.spend(4);
+        for (String key : keys.namesIn(bucket)) {
+            keys.effort.spend(Effort.KEY);
+            if (pattern.matches(key)) {
+                keys.effort.spend((long) STEPS_PER_BYTE * key.length());
+                matching.add(key);
+            }
+        }
+        if (!keys.effort.isExhausted()) {
+            // the order of a hash table depends on its history, which differs after a restore
+            Collections.sort(matching);
+            matching.forEach(key -> Reply.bulk(key).parts().forEach(encoded::writeBytes));
+            found += matching.size();
+        }
+    }
+
+    private Reply matches() {
+        return Reply.joined("*" + found, List.of(Reply.of(encoded.toByteArray())));
+    }
+}

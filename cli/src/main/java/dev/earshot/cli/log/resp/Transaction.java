@@ -1,0 +1,155 @@
+package dev.earshot.cli.log.resp;
+
+import dev.earshot.cli.log.kv.CommandFormat;
+import dev.earshot.cli.log.kv.Operation;
+import dev.earshot.cli.log.kv.Operation.Kind;
+import dev.earshot.cli.log.kv.Reply;
+import dev.earshot.log.ReplicatedLog;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a connection has watched and queued, and then its EXEC. WATCH only reads the store's revision, and EXEC is one
+ * operation that carries it. So the log keeps nothing for a connection.
+ */
+final class Transaction implements Step.Stored {
+    /** Leaves room for the headers of the command and of EXEC. */
+    private static final int MOST_WEIGHT = ReplicatedLog.MAX_COMMAND_BYTES - 32;
+    /** About what the objects around a watched key or a queued word take. */
+    private static final int OVERHEAD = 128;
+
+    private static final Step QUEUED = Step.reply(Reply.line("+QUEUED"));
+    private static final Step TOO_LARGE =
+            Step.refusal("ERR the limit of a transaction, with its watched keys, is 1 MiB; split it");
+
+    private static final class Watch implements Step.Stored {
+        private final List<byte[]> keys;
+        /** If WATCH fails, every key counts as changed. */
+        private long revision = -1;
+
+        Watch(List<byte[]> keys) {
+            this.keys = keys;
+        }
+
+        @Override
+        public Operation operation() {
+            return new Operation(Kind.WATCH, 0, revision, keys);
+        }
+
+        @Override
+        public Reply finish(Reply reply) {
+            revision = reply.number();
+            return Reply.OK;
+        }
+    }
+
+    private final Set<ByteBuffer> watched = new HashSet<>();
+    private final List<Watch> watches = new ArrayList<>();
+    private final List<Step> queued = new ArrayList<>();
+    private boolean isOpen;
+    private boolean hasFailed;
+    private int weight;
+    private long words;
+
+    /** Whether MULTI has come. */
+    boolean isOpen() {
+        return isOpen;
+    }
+
+    void open() {
+        isOpen = true;
+    }
+
+    /** An estimate of the heap that it takes. */
+    long held() {
+        return weight + OVERHEAD * words;
+    }
+
+    Step watch(RequestReader.Request request) {
+        if (!admits(request)) {
+            return TOO_LARGE;
+        }
+        List<byte[]> added = request.words().stream()
+                .skip(1)
+                .filter(key -> watched.add(ByteBuffer.wrap(key)))
+                .toList();
+        if (added.isEmpty()) {
+            return Step.reply(Reply.OK);
+        }
+        Watch watch = new Watch(added);
+        watches.add(watch);
+        count(request);
+        return watch;
+    }
+
+    Step queue(Step step, RequestReader.Request request) {
+        if (step instanceof Step.Refused) {
+            hasFailed = true;
+            return step;
+        }
+        if (!admits(request)) {
+            return TOO_LARGE;
+        }
+        queued.add(step);
+        count(request);
+        return QUEUED;
+    }
+
+    private boolean admits(RequestReader.Request request) {
+        boolean fits = weight + request.weight() <= MOST_WEIGHT;
+        hasFailed |= !fits;
+        return fits;
+    }
+
+    private void count(RequestReader.Request request) {
+        weight += request.weight();
+        words += request.words().size();
+    }
+
+    /** Whether a queued command can make the store larger. */
+    boolean grows() {
+        return queued.stream()
+                .anyMatch(step -> step instanceof Step.Stored stored
+                        && stored.operation().kind().grows());
+    }
+
+    Step execution() {
+        return hasFailed ? Step.error("EXECABORT Transaction discarded because of previous errors.") : this;
+    }
+
+    @Override
+    public Operation operation() {
+        List<Operation> operations = new ArrayList<>();
+        watches.forEach(watch -> operations.add(watch.operation()));
+        for (Step step : queued) {
+            if (step instanceof Step.Stored stored) {
+                operations.add(stored.operation());
+            }
+        }
+        return CommandFormat.transaction(operations);
+    }
+
+    /** The commands that concern only the connection run now, since the others have. */
+    @Override
+    public Reply finish(Reply reply) {
+        if (reply.isNil()) {
+            return reply;
+        }
+        Iterator<Reply> stored = reply.elements().iterator();
+        return Reply.array(queued.stream().map(step -> step.replyFrom(stored)).toList());
+    }
+
+    @Override
+    public int weight() {
+        return weight;
+    }
+
+    @Override
+    public boolean awaitsReplies() {
+        return !watches.isEmpty();
+    }
+}
