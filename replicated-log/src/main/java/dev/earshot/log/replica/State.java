@@ -30,7 +30,10 @@ import java.util.zip.CRC32C;
 
 /** All that follows from the decided slots, and is the same at each member: the application, sessions and membership. */
 public final class State {
-    /** The highest level. It is also the format of the part of a snapshot that precedes the application's bytes. */
+    /** The version of the part of a snapshot that precedes the application's bytes. Version 1 is written while it suffices. */
+    private static final int FORMAT = 2;
+
+    /** The highest level. */
     static final int LEVEL = 2;
 
     private static final byte[] EMPTY = {};
@@ -157,7 +160,8 @@ public final class State {
 
     /** Captures the state, for another thread to write. */
     Application.Capture capture() {
-        int format = level;
+        int agreed = level;
+        int format = agreed == 1 && sessions.isWhole() ? 1 : FORMAT;
         long[] numbers = {lineage, slot, index, time, answersHash};
         List<Membership.Era> eras = List.copyOf(membership.eras());
         SessionTable.Capture table = sessions.capture();
@@ -172,6 +176,9 @@ public final class State {
             out.writeInt(format);
             for (long number : numbers) {
                 out.writeLong(number);
+            }
+            if (format > 1) {
+                out.writeInt(agreed);
             }
             out.writeInt(eras.size());
             for (Membership.Era era : eras) {
@@ -200,16 +207,17 @@ public final class State {
 
     private void restoreHead(DataInputStream in) throws IOException {
         int format = in.readInt();
-        if (format < 1 || format > LEVEL) {
+        if (format < 1 || format > FORMAT) {
             throw new Halt(
-                    "a snapshot has format " + format + ", and this release reads 1 to " + LEVEL + "; upgrade it");
+                    "a snapshot has format " + format + ", and this release reads 1 to " + FORMAT + "; upgrade it");
         }
-        level = format;
+
         lineage = in.readLong();
         slot = in.readLong();
         index = in.readLong();
         time = in.readLong();
         answersHash = in.readLong();
+        level = format == 1 ? 1 : in.readInt();
         List<Membership.Era> eras = new ArrayList<>();
         for (int left = in.readInt(); left > 0; left--) {
             eras.add(new Membership.Era(in.readLong(), Config.CODEC.read(new ByteReader(in.readNBytes(in.readInt())))));

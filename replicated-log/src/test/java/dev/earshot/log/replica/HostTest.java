@@ -155,7 +155,8 @@ class HostTest {
         state.capture().writeTo(snapshot);
         restored.restore(new ByteArrayInputStream(snapshot.toByteArray()));
 
-        assertThat(snapshot.toByteArray()).startsWith(0, 0, 0, 2);
+        assertThat(HexFormat.of().formatHex(snapshot.toByteArray()))
+                .startsWith("%08x%016x%016x%016x%016x%016x%08x".formatted(2, 1, 1, 0, 1, 0, 2));
         assertThat(restored.level).isEqualTo(2);
     }
 
