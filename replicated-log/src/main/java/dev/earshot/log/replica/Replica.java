@@ -15,6 +15,7 @@ import dev.earshot.log.repair.Diagnosis;
 import dev.earshot.log.repair.Lineage;
 import dev.earshot.log.session.Failure;
 import dev.earshot.log.session.Request;
+import dev.earshot.log.slot.InvariantException;
 import dev.earshot.log.store.Entry;
 import dev.earshot.log.store.Store;
 import dev.earshot.runtime.core.RefusedException;
@@ -234,13 +235,13 @@ public final class Replica {
             try {
                 action.run();
                 host.wake(this);
-            } catch (Halt halt) {
+            } catch (Halt | InvariantException halt) {
                 halt(halt);
             }
         }
     }
 
-    private void halt(Halt halt) {
+    private void halt(RuntimeException halt) {
         notice("stopped: " + halt.getMessage());
         stop("the log " + log + " has stopped: " + halt.getMessage());
     }
@@ -377,7 +378,7 @@ public final class Replica {
                     receive(from, packet, message);
                 }
             }
-        } catch (Halt halt) {
+        } catch (Halt | InvariantException halt) {
             halt(halt);
         }
         return true;
@@ -485,7 +486,7 @@ public final class Replica {
             if (!state.isBlank()) {
                 stepFounded();
             }
-        } catch (Halt halt) {
+        } catch (Halt | InvariantException halt) {
             halt(halt);
         }
     }
@@ -510,6 +511,8 @@ public final class Replica {
         if (stopped != null) {
             return;
         }
+        InvariantException.check(tail.last() == state.slot, state.slot, "the kept slots do not end with it");
+        InvariantException.check(snapshots.slot <= state.slot, snapshots.slot, "it is trimmed, and not applied");
         if (election.drives() && promise.allows(host.name) && clock.isKnown()) {
             long through = election.isCandidate()
                     ? Long.MAX_VALUE
@@ -571,7 +574,7 @@ public final class Replica {
             if (!isBusy) {
                 digests.announce();
             }
-        } catch (Halt halt) {
+        } catch (Halt | InvariantException halt) {
             halt(halt);
             return false;
         }

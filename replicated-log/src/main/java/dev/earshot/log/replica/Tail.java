@@ -43,6 +43,11 @@ final class Tail {
         return first;
     }
 
+    /** The last slot that was added, kept or not. */
+    long last() {
+        return first + values.size() - 1;
+    }
+
     void add(Batch value) {
         values.add(value);
         count(value, 1);

@@ -3,6 +3,7 @@ package dev.earshot.log.replica;
 import dev.earshot.log.data.Batch;
 import dev.earshot.log.data.Limits;
 import dev.earshot.log.message.Message;
+import dev.earshot.log.slot.InvariantException;
 import dev.earshot.log.slot.Slot;
 import dev.earshot.log.store.Entry;
 import dev.earshot.specs.ProcessHost;
@@ -79,6 +80,10 @@ final class Window {
     private final Peers peers;
     private final Promise promise;
     private final @Nullable Open[] ring = new Open[KEPT];
+    /** The last applied slots and the hashes of their values, to compare with decisions that come late. */
+    private final long[] appliedSlots = new long[KEPT];
+
+    private final int[] appliedHashes = new int[KEPT];
 
     /** The states from before a restart, until their slots run again. */
     private final Map<Long, Entry.Voted> recovered = new HashMap<>();
@@ -151,7 +156,21 @@ final class Window {
 
     void learn(long number, Batch value) {
         if (isKept(number)) {
-            at(number).learned = value;
+            Open open = at(number);
+            requireSame(number, open.learned, value);
+            requireSame(number, open.process == null ? null : open.process.decision(), value);
+            open.learned = value;
+        } else if (number > 0 && appliedSlots[(int) (number % KEPT)] == number) {
+            InvariantException.check(
+                    appliedHashes[(int) (number % KEPT)] == value.hashCode(),
+                    number,
+                    "another member has decided a value other than the one applied here");
+        }
+    }
+
+    private static void requireSame(long number, @Nullable Batch known, Batch value) {
+        if (known != null && !known.equals(value)) {
+            throw new InvariantException(number, "both " + known + " and " + value + " are decided");
         }
     }
 
@@ -227,6 +246,11 @@ final class Window {
     }
 
     private Slot begin(Open open) {
+        InvariantException.check(isKept(open.number) && canRun(open.number), open.number, "it runs outside the window");
+        InvariantException.check(
+                open.process == null && (recovered.isEmpty() || !recovered.containsKey(open.number)),
+                open.number,
+                "a vote is forgotten");
         Membership.Era era = state.membership.at(open.number);
         Slot.Place place =
                 new Slot.Place(replica.log, open.number, era.voters().size(), era.process(host.name, host.disk));
@@ -251,6 +275,11 @@ final class Window {
         }
         if (value != null && host.observer != null) {
             host.observer.committed(replica.log, head.number, value, own != null);
+        }
+        if (value != null) {
+            requireSame(head.number, head.learned, value);
+            appliedSlots[(int) (head.number % KEPT)] = head.number;
+            appliedHashes[(int) (head.number % KEPT)] = value.hashCode();
         }
         return value;
     }

@@ -64,6 +64,7 @@ public final class Slot {
     /** The round at whose start the state was last stored. */
     private int stored = -1;
 
+    private boolean hasBegun;
     private boolean mustStore;
     private long ticket;
     private @Nullable Batch offer;
@@ -86,6 +87,7 @@ public final class Slot {
      * @param beforeSync whether the proposal may leave at once, because a restart would skip this slot's first phase
      */
     public void propose(Batch value, Batch later, boolean beforeSync) {
+        check(place.self() == 0, "a follower proposes in the first phase");
         init(value, later);
         for (int to = 1; offer != null && to < place.n(); to++) {
             effects.send(to, new Message.Offer(place.slot(), value), 0, false);
@@ -103,6 +105,7 @@ public final class Slot {
     }
 
     private void init(Batch first, Batch later) {
+        begin();
         Object input = protocol.input(first, later);
         offer = protocol.needsOffers() ? first : null;
         process.init(input);
@@ -111,8 +114,18 @@ public final class Slot {
         }
     }
 
+    private void begin() {
+        check(!hasBegun, "the process begins twice");
+        hasBegun = true;
+    }
+
+    private void check(boolean holds, String otherwise) {
+        InvariantException.check(holds, place.slot(), otherwise);
+    }
+
     /** Goes on after a crash, from the stored state at the start of a round. */
     public void resume(int round, @Nullable Object[] state, Batch later) {
+        begin();
         restore(process, state);
         process.moveTo(round);
         stored = round;
@@ -127,9 +140,12 @@ public final class Slot {
 
     /** Takes a message of the protocol, or of the process that drives the slot. */
     public void receive(int from, Message.OfSlot message) {
+        check(message.slot() == place.slot(), "the process gets a message of another slot");
+        check(from >= 0 && from < place.n() && from != place.self(), "a message is from no other voter");
         if (message instanceof Message.Said said) {
             if (decision == null && catchUp(said.round())) {
                 if (decision == null) {
+                    check(said.round() == process.round(), "a message counts outside its round");
                     inbox.put(from, said.payload());
                 }
                 run(false);
@@ -270,6 +286,7 @@ public final class Slot {
     }
 
     private void close() {
+        check(decision == null, "the process goes on after its decision");
         int round = process.round();
         process.update(inbox.mailbox());
         if (observer != null) {

@@ -59,6 +59,7 @@ class HostTest {
     private final Replica replica = host.open("a", new Stateless());
     private long now;
     private boolean isRepairing;
+    private boolean mayStop;
 
     @Test
     void a_member_promises_no_lease_while_a_restart_would_leave_it_blank_and_free() {
@@ -205,6 +206,27 @@ class HostTest {
                         "log a: reaches a majority of the voters again");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "1, another member has decided a value other than the one applied here",
+        "2, both p0@1#1 and p1@1#1 are decided"
+    })
+    void a_second_value_for_a_slot_stops_that_log(long slot, String what) {
+        Replica other = host.open("b", new Stateless());
+        receive("p0", 0, new Message.Genesis(GENESIS));
+        receive("p0", 0, new Message.Decided(slot, new Batch(1, 1, "p0", List.of())));
+        receive("p1", 0, new Message.Decided(slot, new Batch(1, 1, "p0", List.of())));
+        mayStop = true;
+
+        receive("p1", 0, new Message.Decided(slot, new Batch(1, 1, "p1", List.of())));
+
+        assertThat(replica.stopped())
+                .isEqualTo(
+                        "the log a has stopped: an invariant is broken in slot " + slot + ": " + what
+                                + "; keep the folders of all members; verify the protocol if it is your own, and otherwise report this");
+        assertThat(other.stopped()).isNull();
+    }
+
     @Test
     void a_host_keeps_only_the_name_of_a_log_that_it_has_closed() {
         host.close(replica);
@@ -339,7 +361,7 @@ class HostTest {
 
         @Override
         public void notice(String line) {
-            assertThat(isRepairing).as(line).isTrue();
+            assertThat(isRepairing || mayStop).as(line).isTrue();
         }
     }
 
