@@ -54,6 +54,7 @@ class LogCommandTest {
 
         assertThat(log("").err()).startsWith("error: no command is given; the commands are local, serve, ");
         refused("serve group.conf p3", "the group 'local' has no process 'p3'; it has p0, p1, p2");
+        refused(serve + "--timeout 9ms", "--timeout is 9ms; give one from 10ms to 3600s");
         refused(serve + "--reads fast", "--reads is 'fast'; give linearizable, lease or stale");
         refused(serve + "--tls-key key.pem", "TLS needs both --tls-certificate and --tls-key");
         refused(serve + "--password-file empty", "empty is empty; put the password there, on one line");

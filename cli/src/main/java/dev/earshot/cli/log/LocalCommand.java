@@ -131,6 +131,9 @@ final class LocalCommand implements Command {
         if (options.reads() != Read.LINEARIZABLE) {
             words.addAll(List.of("--reads", options.reads));
         }
+        if (!options.timeout().equals(ServiceOptions.USUAL_TIMEOUT)) {
+            words.addAll(List.of("--timeout", options.timeout().toMillis() + "ms"));
+        }
         return words;
     }
 

@@ -140,6 +140,8 @@ final class ServeCommand implements Command {
 
     private LogHost.Builder builder(Console console, GroupConfig group) {
         LogHost.Builder builder = LogHost.builder()
+                .timeout(options.timeout())
+                .patience(options.patience())
                 .notices(line -> console.err().println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line));
 
         if (group.journal().isEmpty()) {

@@ -1,7 +1,11 @@
 package dev.earshot.cli.log;
 
 import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.options.OptionValues;
 import dev.earshot.log.Read;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +13,8 @@ import picocli.CommandLine.Option;
 
 /** The options that {@code serve} and {@code local} share. */
 final class ServiceOptions {
+    static final Duration USUAL_TIMEOUT = Duration.ofSeconds(1);
+
     private static final int USUAL_PORT = 7379;
     private static final int LAST_PORT = 65_535;
 
@@ -24,6 +30,25 @@ final class ServiceOptions {
             paramLabel = "GUARANTEE",
             description = "linearizable, lease or stale (default: linearizable)")
     String reads = "linearizable";
+
+    @Option(
+            names = "--timeout",
+            paramLabel = "TIME",
+            converter = OptionValues.Span.class,
+            description = "The silence after which a member is suspected; give all the same (default: 1s).")
+    Duration timeout = USUAL_TIMEOUT;
+
+    Duration timeout() {
+        if (timeout.compareTo(Duration.ofMillis(10)) < 0 || timeout.compareTo(Duration.ofHours(1)) > 0) {
+            throw new InputException("--timeout is " + timeout.toMillis() + "ms; give one from 10ms to 3600s");
+        }
+        return timeout;
+    }
+
+    /** How long a request waits for progress: long enough for several changes of leader. */
+    Duration patience() {
+        return Collections.max(List.of(Duration.ofSeconds(30), timeout().multipliedBy(6)));
+    }
 
     /** The port of the member with this index. */
     int port(int index) {
