@@ -129,6 +129,7 @@ public final class LogHost implements AutoCloseable {
         private @Nullable Consumer<String> notices;
         private String group = "log";
         private @Nullable KeyFiles keys;
+        private @Nullable String bind;
         private boolean isInsecure;
 
         @Nullable
@@ -235,6 +236,13 @@ public final class LogHost implements AutoCloseable {
             return this;
         }
 
+        /** Where {@link #join(Map, String)} listens, such as {@code 0.0.0.0}: by default the host of its own address. */
+        public Builder bind(String host) {
+            require(!Objects.requireNonNull(host, "host").isBlank(), "bind", "blank", "a name or an IP address");
+            bind = host;
+            return this;
+        }
+
         /** Allows addresses other than loopback without TLS. Whoever reaches the port can then vote and append. */
         public Builder insecure() {
             isInsecure = true;
@@ -251,6 +259,9 @@ public final class LogHost implements AutoCloseable {
             Endpoint own = group.members().get(group.indexOf(name));
             if (keys != null) {
                 throw new RefusedException("a group file has its own section tls; leave out tls(...)");
+            }
+            if (bind != null) {
+                throw new RefusedException("a group file gives each member its own bind; leave out bind(...)");
             }
             SortedMap<String, String> founders = Names.addresses(group);
             Optional<Path> folder = group.journal().map(all -> all.resolve(name + "-log"));
@@ -271,7 +282,7 @@ public final class LogHost implements AutoCloseable {
                 throw new RefusedException("there is no address of '" + name + "', only of " + founders.keySet());
             }
             Address own = Address.parse(address);
-            Endpoint endpoint = new Endpoint(own.host(), own.host(), own.port(), 0, 0);
+            Endpoint endpoint = new Endpoint(own.host(), bind == null ? own.host() : bind, own.port(), 0, 0);
             return join(
                     group,
                     founders,
@@ -299,7 +310,7 @@ public final class LogHost implements AutoCloseable {
             String address = Objects.requireNonNull(founders.get(name));
             Notices lines = new Notices(line -> setup.notice(name, line));
             Local self = new Local(group, name, address, tls.apply(lines), timeout.toNanos(), lines);
-            Transport transport = new TcpTransport(self, own.bind(), founders.values(), setup.protocol(), isInsecure);
+            Transport transport = new TcpTransport(self, own, founders, setup.protocol(), isInsecure);
             Meters meters;
             try {
                 meters = registry == null && own.metricsPort() != 0

@@ -124,6 +124,21 @@ class LogHostTest {
     }
 
     @Test
+    void a_host_listens_on_its_bind_which_needs_tls_beyond_loopback() throws IOException {
+        GroupConfig group = group(1, "");
+        int port = group.members().get(0).port();
+        Map<String, String> alone = Map.of("p0", "127.0.0.2:" + port);
+
+        hosts.add(builder().inMemory().bind("127.0.0.1").join(alone, "p0"));
+
+        assertThatThrownBy(() -> builder().join(group, "p0")).hasMessageStartingWith("cannot listen on 127.0.0.1:");
+        assertThatThrownBy(() -> builder().inMemory().bind("0.0.0.0").join(alone, "p0"))
+                .hasMessageStartingWith("0.0.0.0:" + port + " is not a loopback address, and there is no TLS");
+        assertThatThrownBy(() -> builder().bind("127.0.0.1").join(group, "p0"))
+                .hasMessage("a group file gives each member its own bind; leave out bind(...)");
+    }
+
+    @Test
     void a_state_machine_that_leaves_an_interrupt_set_does_not_stop_the_host() throws IOException {
         ReplicatedLog<Journal> log = start(builder(), group(1, "")).get(0);
 

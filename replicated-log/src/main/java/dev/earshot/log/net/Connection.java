@@ -2,7 +2,6 @@ package dev.earshot.log.net;
 
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.runtime.core.RefusedException;
-import dev.earshot.runtime.tls.Tls;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
@@ -14,8 +13,8 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.NetUtil;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -108,51 +107,48 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Serves a channel that was accepted. */
     static void accept(SocketChannel channel, Local self, Hello own, Greeter greeter) {
         Address from = new Address(channel.remoteAddress().getHostString(), 0);
-        new Connection(channel, self, own, greeter, false, "from " + from.host()).attach(from, ANYBODY);
+        new Connection(channel, self, own, greeter, false, "from " + from.host()).attach(from, ANYBODY, () -> {});
     }
 
     /** Begins to connect to the holder of a certificate. A name is looked up on a thread of its own. */
     static Connection dial(EventLoop loop, Address to, String holder, Local self, Hello own, Greeter greeter) {
         String other = "to " + (holder.equals(ANYBODY) ? "" : holder + " at ") + to;
         Connection connection = new Connection(new NioSocketChannel(), self, own, greeter, true, other);
-        loop.register(connection.channel).addListener(registered -> {
-            connection.attach(to, holder);
-            if (NetUtil.isValidIpV4Address(to.host()) || NetUtil.isValidIpV6Address(to.host())) {
-                connection.connect(to);
-            } else {
-                Thread lookup = new Thread(() -> connection.connect(to), "earshot-log-lookup");
-                lookup.setDaemon(true);
-                lookup.start();
-            }
-        });
+        loop.register(connection.channel)
+                .addListener(registered -> connection.attach(
+                        to,
+                        holder,
+                        () -> Resolver.SYSTEM
+                                .resolve(to.host())
+                                .thenAcceptAsync(found -> connection.connect(found, to.port()), loop)));
         return connection;
     }
 
-    private void attach(Address address, String holder) {
-        self.tls().ifPresent(tls -> channel.pipeline().addLast(secure(tls, address, holder)));
+    private void attach(Address address, String holder, Runnable then) {
         channel.pipeline().addLast(this);
         timer = channel.eventLoop()
                 .schedule(
                         () -> close("no hello came"), Math.max(HELLO_NANOS, 2 * self.timeout()), TimeUnit.NANOSECONDS);
         onClose(this::stopTimer);
+        self.tls()
+                .ifPresentOrElse(
+                        tls -> new Handshake()
+                                .secure(
+                                        channel,
+                                        () -> tls.engine(dials, address.host(), address.port(), List.of(holder)),
+                                        then),
+                        then);
     }
 
-    private SslHandler secure(Tls tls, Address address, String holder) {
-        SslHandler handler = new SslHandler(tls.engine(dials, address.host(), address.port(), List.of(holder)));
-        handler.setHandshakeTimeoutMillis(0);
-        handler.setCloseNotifyFlushTimeoutMillis(1);
-        return handler;
-    }
-
-    private void connect(Address to) {
-        InetSocketAddress found = new InetSocketAddress(to.host(), to.port());
-        if (!channel.isOpen()) {
+    private void connect(List<InetAddress> found, int port) {
+        if (found.isEmpty()) {
+            report("the name of its host is unknown");
+        }
+        if (!isOpen()) {
             return;
         }
-        channel.connect(found).addListener(connected -> {
-            if (found.isUnresolved()) {
-                report("the name of its host is unknown");
-            } else if (!connected.isSuccess()) {
+        channel.connect(new InetSocketAddress(found.get(0), port)).addListener(connected -> {
+            if (!connected.isSuccess()) {
                 close("nothing accepts it");
             } else {
                 send(own.write());

@@ -29,6 +29,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,7 @@ public final class Network {
     private final Set<Channel> accepted = new HashSet<>();
     private final Set<Connection> dialled = new HashSet<>();
     private final Set<Connection> clients = new HashSet<>();
+    private BiConsumer<String, Address> onDial = (peer, address) -> {};
 
     /** A network that owns the socket, and accepts nothing before {@link #start}. */
     public Network(EventLoop loop, ServerSocketChannel socket, Local self, SlotProtocol protocol, Listener listener) {
@@ -107,6 +109,11 @@ public final class Network {
         } catch (IOException e) {
             throw new Endpoint(host, host, port, 0, 0).unbound(port, e);
         }
+    }
+
+    /** Tells the consumer of each attempt to connect to a peer. */
+    public void onDial(BiConsumer<String, Address> consumer) {
+        onDial = consumer;
     }
 
     /** Begins to accept connections. */
@@ -259,6 +266,7 @@ public final class Network {
                 return;
             }
             attempted = now;
+            onDial.accept(name, address);
             backoff = Math.min(Math.max(2 * backoff, self.timeout() / FIRST_BACKOFFS_PER_TIMEOUT), self.timeout() / 2);
             try {
                 Connection connection = Connection.dial(loop, address, name, self, hello, this::answered);

@@ -4,10 +4,13 @@ import dev.earshot.log.message.Frame;
 import dev.earshot.log.net.Address;
 import dev.earshot.log.net.Local;
 import dev.earshot.log.net.Network;
+import dev.earshot.log.net.Reachability;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.wire.Endpoint;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Carries frames over the {@link Network}. Without TLS it stays on loopback, unless it may be insecure. */
@@ -15,25 +18,30 @@ public final class TcpTransport implements Transport {
     private final Local self;
     private final SlotProtocol protocol;
     private final boolean goesAnywhere;
+    private final Reachability reachability;
     private final ServerSocketChannel socket;
     private @Nullable Network network;
 
     /**
      * Listens on this address.
      *
-     * @throws RefusedException if it cannot, or an address of a member needs TLS
+     * @throws RefusedException if it cannot, no peer could reach it there, or an address needs TLS
      */
-    public TcpTransport(Local self, String bind, Iterable<String> members, SlotProtocol protocol, boolean insecure) {
+    public TcpTransport(
+            Local self, Endpoint own, Map<String, String> members, SlotProtocol protocol, boolean insecure) {
         this.self = self;
         this.protocol = protocol;
         this.goesAnywhere = insecure || self.tls().isPresent();
-        members.forEach(this::check);
-        this.socket = Network.listen(bind, Address.parse(self.address()).port());
+        members.values().forEach(this::check);
+        check(new Address(own.bind(), own.port()));
+        this.reachability = new Reachability(own, members, self.notices());
+        this.socket = Network.listen(own.bind(), own.port());
     }
 
     @Override
     public void start(Shell shell) {
         network = new Network(shell.loop().events(), socket, self, protocol, shell);
+        network.onDial(reachability::recheck);
         network.start();
     }
 
@@ -58,7 +66,11 @@ public final class TcpTransport implements Transport {
 
     @Override
     public void check(String address) {
-        if (!Address.parse(address).isLoopback() && !goesAnywhere) {
+        check(Address.parse(address));
+    }
+
+    private void check(Address address) {
+        if (!address.isLoopback() && !goesAnywhere) {
             throw new RefusedException(address + " is not a loopback address, and there is no TLS: anybody could vote"
                     + " and append; give the builder tls(...), or say insecure()");
         }

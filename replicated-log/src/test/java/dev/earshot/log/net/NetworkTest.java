@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +32,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -314,14 +318,45 @@ class NetworkTest {
     }
 
     private Station secure(String name, String holder, TestAuthority authority, Path folder) throws IOException {
+        return secure(name, holder, authority, folder, line -> {});
+    }
+
+    private Station secure(String name, String holder, TestAuthority authority, Path folder, Consumer<String> lines)
+            throws IOException {
         KeyFiles files = new KeyFiles(
                 folder.resolve("authority.pem"),
                 folder.resolve(name + ".pem"),
                 Optional.of(folder.resolve(name + ".key")),
                 "");
         authority.issue(files, holder, Optional.of("127.0.0.1"), TestAuthority.VALID);
-        Function<Notices, Optional<Tls>> tls = notices -> Optional.of(new Tls(files, "shop", holder, notices));
+        Function<Notices, Optional<Tls>> tls =
+                notices -> Optional.of(new Tls(files, "shop", holder, notices.andThen(lines)));
         return new Station(loops.next(), "shop", name, LONG, PAXOS, tls);
+    }
+
+    @Test
+    @Tag("medium")
+    void tls_files_are_read_and_certificates_checked_off_the_event_loop(@TempDir Path folder) throws Exception {
+        TestAuthority authority = new TestAuthority("shop");
+        BlockingQueue<String> lines = new LinkedBlockingQueue<>();
+        Station p0 = secure(
+                "p0",
+                "p0",
+                authority,
+                folder,
+                line -> lines.add((loops.next().inEventLoop() ? "on" : "off") + " the loop: " + line));
+        Station p2 = secure("p2", "p2", authority, folder);
+        Files.delete(folder.resolve("p0.key"));
+
+        call(p0, "p1", p2.address);
+
+        assertThat(next(lines)).startsWith("off the loop: keeps its old TLS files");
+        assertThat(next(lines)).startsWith("off the loop: refuses the certificate");
+        assertThat(List.of(next(p0.notices), next(p0.notices), next(p0.notices)))
+                .last()
+                .asString()
+                .contains("TLS failed");
+        assertThat(next(p2.notices)).contains("TLS failed");
     }
 
     @Test

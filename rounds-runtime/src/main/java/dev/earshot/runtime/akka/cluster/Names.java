@@ -1,5 +1,6 @@
 package dev.earshot.runtime.akka.cluster;
 
+import dev.earshot.specs.api.Internal;
 import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -8,9 +9,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** Looks up the names of members, past the JVM's cache. */
+/**
+ * Looks up the names of members, past the JVM's cache.
+ *
+ * @hidden
+ */
+@Internal
 @NullMarked
-final class Names {
+public final class Names {
     private Names() {}
 
     /**
@@ -44,12 +50,12 @@ final class Names {
     }
 
     /** Whether the host is a name whose address may change. */
-    static boolean isName(String host) {
+    public static boolean isName(String host) {
         return !host.contains(":") && !host.matches("[0-9.]+|localhost");
     }
 
     /** The addresses that the system's resolver gives at present, if any. It may block for seconds. */
-    static List<InetAddress> lookUp(String host) {
+    public static List<InetAddress> lookUp(String host) {
         if (isName(host)) {
             Cache.OF_JVM.remove(host);
         }

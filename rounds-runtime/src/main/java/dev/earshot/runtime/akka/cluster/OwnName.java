@@ -2,6 +2,7 @@ package dev.earshot.runtime.akka.cluster;
 
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.wire.Endpoint;
+import dev.earshot.specs.api.Internal;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -9,16 +10,22 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** Checks that a member without a {@code bind} of its own listens where its peers look for it. */
+/**
+ * Checks that a member without a {@code bind} of its own listens where its peers look for it.
+ *
+ * @hidden
+ */
+@Internal
 @NullMarked
-final class OwnName {
+public final class OwnName {
     private final String host;
     /** Empty if the file gives the address. */
     private final Optional<InetAddress> listening;
 
     private volatile boolean displaced;
 
-    OwnName(Endpoint own) {
+    /** Looks the name up, which may block. */
+    public OwnName(Endpoint own) {
         this.host = own.host();
         this.listening = Names.isName(host) && own.bind().equals(host)
                 ? Names.lookUp(host).stream().findFirst()
@@ -26,7 +33,7 @@ final class OwnName {
     }
 
     /** Debian maps a machine's own name to 127.0.1.1. */
-    boolean isLoopback() {
+    public boolean isLoopback() {
         return listening.filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
@@ -35,7 +42,7 @@ final class OwnName {
      *
      * @throws RefusedException if it cannot
      */
-    void requireReachable(String peer, List<InetAddress> addresses) {
+    public void requireReachable(String peer, List<InetAddress> addresses) {
         if (isLoopback() && !addresses.isEmpty() && addresses.stream().allMatch(OwnName::isElsewhere)) {
             throw new RefusedException("the name " + host + " stands for the loopback address "
                     + listening.orElseThrow().getHostAddress() + " on this machine, where " + peer + " at "
@@ -53,7 +60,7 @@ final class OwnName {
     }
 
     /** Looks the name up, and gives a notice if it has just left the address on which the member listens. */
-    Optional<String> displacement() {
+    public Optional<String> displacement() {
         List<InetAddress> now = listening.isEmpty() ? List.of() : Names.lookUp(host);
         if (now.isEmpty()) {
             return Optional.empty();
