@@ -77,11 +77,35 @@ public final class ClusterCarrier implements Carrier {
      * Starts the caller's actor system, in which this carrier will run. The caller terminates it. Earshot sets its
      * addresses and TLS, and disables downing, because sender authentication depends on these.
      *
+     * <p>It overrides these settings under {@code akka}, and logs a warning for each that the caller gave another
+     * value. Healing also aborts the application's connections to a silent member. To keep a system as it is, spawn a
+     * {@code MemberBehavior} in it.
+     *
+     * <ul>
+     *   <li>{@code actor}: provider = cluster, allow-java-serialization = off
+     *   <li>{@code cluster}: downing-provider-class = "", run-coordinated-shutdown-when-down = off,
+     *       configuration-compatibility-check.enforce-on-join = off, jmx.enabled = off, seed-node-timeout = 2s
+     *   <li>{@code coordinated-shutdown.phases}: cluster-leave.timeout = 300ms, cluster-exiting.timeout = 300ms,
+     *       cluster-exiting-done.timeout = 300ms
+     *   <li>{@code io.tcp}: worker-dispatcher = akka.remote.default-remote-dispatcher
+     *   <li>{@code remote.default-remote-dispatcher.fork-join-executor}: parallelism-min = 1, parallelism-max = 1
+     *   <li>{@code remote.deployment}: enable-allow-list = on, allowed-actor-classes = []
+     *   <li>{@code remote.artery}: transport, canonical.hostname, canonical.port, bind.hostname, bind.port and the
+     *       TLS engines follow the group file; bind.bind-timeout = 60s; trusted-selection-paths gains a path
+     *   <li>{@code remote.artery.advanced}: outbound-message-queue-size = 256, inbound-lanes = 1,
+     *       shutdown-flush-timeout = 100ms, handshake-retry-interval = 250ms, outbound-restart-backoff = 150ms,
+     *       tcp.connection-timeout = 2s, outbound-max-restarts = 1000000000, inbound-max-restarts = 1000000000,
+     *       quarantine-idle-outbound-after = 200d, give-up-system-message-after = 200d,
+     *       compression.actor-refs.max = off, compression.manifests.max = off
+     * </ul>
+     *
      * @param settings all other settings, such as {@code ConfigFactory.load()}
      * @throws RefusedException if the port is in use
      */
     public <T> ActorSystem<T> system(Behavior<T> guardian, Config settings) {
         Connection.drop(own.listen(own.port()));
+        Config given =
+                settings.withFallback(ConfigFactory.defaultReferenceUnresolved(ActorSystem.class.getClassLoader()));
         Config all = ConfigFactory.parseMap(Map.of(
                         "transport",
                         tls.isPresent() ? "tls-tcp" : "tcp",
@@ -95,9 +119,9 @@ public final class ClusterCarrier implements Carrier {
                         own.port()))
                 .atPath("akka.remote.artery")
                 .withFallback(resource("earshot-cluster.conf"))
-                .withFallback(settings)
-                .withFallback(ConfigFactory.defaultReferenceUnresolved(ActorSystem.class.getClassLoader()))
+                .withFallback(given)
                 .resolve();
+        Overrides.of(given, all).forEach(line -> MemberLog.warn("ClusterCarrier.system " + line));
         ActorSystemSetup setup =
                 ActorSystemSetup.create(BootstrapSetup.create(all).withClassloader(ActorSystem.class.getClassLoader()));
         if (tls.isPresent()) {
