@@ -12,6 +12,7 @@ open module dev.earshot.log {
     requires static org.jspecify;
 
     exports dev.earshot.log;
+    exports dev.earshot.log.typed;
     exports dev.earshot.log.data to
             dev.earshot.cli;
     exports dev.earshot.log.message to

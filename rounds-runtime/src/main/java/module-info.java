@@ -8,13 +8,13 @@ open module dev.earshot.runtime {
     requires transitive dev.earshot.specs;
     requires transitive akka.actor;
     requires transitive akka.actor.typed;
+    requires transitive akka.stream;
     requires transitive micrometer.core;
     requires transitive typesafe.config;
     requires HdrHistogram;
     requires akka.cluster;
     requires akka.cluster.typed;
     requires akka.remote;
-    requires akka.stream;
     requires de.siegmar.fastcsv;
     requires io.prometheus.metrics.exporter.httpserver;
     requires io.prometheus.metrics.model;
@@ -49,6 +49,7 @@ open module dev.earshot.runtime {
     exports dev.earshot.runtime.policy;
     exports dev.earshot.runtime.sim;
     exports dev.earshot.runtime.tls;
+    exports dev.earshot.runtime.typed;
     exports dev.earshot.runtime.wire;
     exports dev.earshot.runtime.experiment to
             dev.earshot.cli;

@@ -43,8 +43,12 @@ class ArchitectureTest {
                     "dev.earshot.log", "dev.earshot.log.(net|shell)", "io.netty..", "io.micrometer..", "org.slf4j..");
 
     @ArchTest
-    static final ArchRule the_log_runs_without_actors =
-            noClasses().should().dependOnClassesThat().resideInAnyPackage("akka..", "scala..");
+    static final ArchRule the_log_runs_without_actors = noClasses()
+            .that()
+            .resideOutsideOfPackage("dev.earshot.log.typed")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("akka..", "scala..", "dev.earshot.log.typed");
 
     @ArchTest
     static void the_shell_is_seen_not_to_be_deterministic(JavaClasses classes) {

@@ -32,12 +32,23 @@ class ArchitectureTest {
             slices().matching("dev.earshot.runtime.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule only_the_akka_package_sees_akka = noClasses()
+    static final ArchRule only_the_packages_of_actors_see_akka = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.earshot.runtime.akka..")
+            .resideOutsideOfPackages("dev.earshot.runtime.akka..", "dev.earshot.runtime.typed")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("akka..", "com.typesafe..", "scala..", "org.slf4j..");
+
+    @ArchTest
+    static final ArchRule a_member_in_the_users_system_uses_no_internals_of_akka = noClasses()
+            .that()
+            .resideInAPackage("dev.earshot.runtime.typed")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("akka..internal..", "akka..impl..", "akka.remote..")
+            .orShould()
+            .dependOnClassesThat()
+            .areAnnotatedWith("akka.annotation.InternalApi");
 
     @ArchTest
     static final ArchRule only_the_member_package_sees_agrona = noClasses()
@@ -66,7 +77,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule akka_shows_in_the_public_api_only_where_users_bring_their_system = noMethods()
             .that()
-            .haveFullNameNotMatching(".*\\.ClusterCarrier\\.system\\(.*")
+            .haveFullNameNotMatching(".*\\.(ClusterCarrier\\.system\\(|GroupBuilder\\.start\\(|runtime\\.typed\\.).*")
             .and()
             .arePublic()
             .and()

@@ -99,7 +99,8 @@ class ApiTest {
         assertThat(found("(?:^|[ (<>;:\\[+*^)ZIJD-])L(\\w+/\\w+)/", ApiType.list(API.values()))
                         .filter(prefix -> !prefix.matches("javax?/.*|dev/earshot"))
                         .distinct())
-                .containsExactlyInAnyOrder("akka/actor", "com/typesafe", "io/micrometer", "org/junit");
+                .containsExactlyInAnyOrder(
+                        "akka/actor", "akka/pattern", "akka/stream", "com/typesafe", "io/micrometer", "org/junit");
     }
 
     @Test

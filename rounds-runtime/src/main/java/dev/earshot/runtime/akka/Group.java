@@ -1,5 +1,6 @@
 package dev.earshot.runtime.akka;
 
+import akka.actor.typed.ActorSystem;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.specs.Pid;
@@ -53,8 +54,9 @@ public final class Group<I, O> implements AutoCloseable {
         return new GroupBuilder<>(n, protocol);
     }
 
-    static <I, O, P extends RoundProcess<?, ?>> Group<I, O> start(GroupBuilder<I, O> settings, Protocol<P> protocol) {
-        return new Group<>(new RunningGroup<>(settings, protocol));
+    static <I, O, P extends RoundProcess<?, ?>> Group<I, O> start(
+            GroupBuilder<I, O> settings, Protocol<P> protocol, ActorSystem<?> system) {
+        return new Group<>(new RunningGroup<>(settings, protocol, system));
     }
 
     /**
@@ -157,7 +159,8 @@ public final class Group<I, O> implements AutoCloseable {
     /**
      * Stops all processes. Running instances are cancelled, except that an instance in which a process threw reports
      * that failure. Returns when they have stopped, or at once if called on one of their threads, such as from a
-     * dependent action of a stage. May be called several times, and from several threads.
+     * dependent action of a stage, or if the actor system is the application's. May be called several times,
+     * and from several threads.
      */
     public void stop() {
         running.stop();

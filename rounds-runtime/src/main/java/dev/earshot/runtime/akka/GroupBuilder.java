@@ -1,5 +1,6 @@
 package dev.earshot.runtime.akka;
 
+import akka.actor.typed.ActorSystem;
 import dev.earshot.runtime.codec.MessageCodec;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.core.RefusedException;
@@ -165,11 +166,31 @@ public final class GroupBuilder<I, O> {
      * @throws RefusedException if the algorithm cannot be run like this
      */
     public Group<I, O> start() {
+        return startIn(null);
+    }
+
+    /**
+     * Starts the processes in the application's system, on {@code earshot.rounds-dispatcher}. Neither this nor
+     * {@link Group#stop} blocks, so an actor may call them. The group stops in coordinated shutdown, and never
+     * terminates the system.
+     *
+     * @throws RefusedException if the algorithm cannot be run like this, or {@link #threads} is above 1
+     */
+    public Group<I, O> start(ActorSystem<?> system) {
+        Objects.requireNonNull(system, "system");
+        if (threads != 1) {
+            throw new RefusedException("threads = " + threads
+                    + " is for a group with its own actor system; configure earshot.rounds-dispatcher instead");
+        }
+        return startIn(system);
+    }
+
+    private Group<I, O> startIn(ActorSystem<?> system) {
         ProcessContext.check(protocol, n, policy);
         if (faults.journals().isPresent()) {
             throw new RefusedException(
                     "a group in one JVM has no journals; simulate crash-recovery with Simulation, or deploy members");
         }
-        return Group.start(this, protocol);
+        return Group.start(this, protocol, system);
     }
 }

@@ -45,6 +45,12 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
         }
     }
 
+    /** Ends the actor, where the system is not the group's to terminate. */
+    record Stop<P extends RoundProcess<?, ?>>() implements MemberCommand<P> {
+        @Override
+        public void at(MemberMachine<P> member, long now) {}
+    }
+
     /** The most expired timers that one tick is to handle. */
     static final int TIMERS = 64;
 
@@ -92,6 +98,8 @@ final class MemberActor<P extends RoundProcess<?, ?>> extends ExtensibleBehavior
             } else if (command instanceof CaughtUp<P>) {
                 yields = false;
                 onTick(command);
+            } else if (command instanceof Stop<P>) {
+                return Behaviors.stopped();
             } else {
                 command.at(member, System.nanoTime());
             }

@@ -1,5 +1,6 @@
 package dev.earshot.runtime.akka;
 
+import akka.actor.typed.ActorSystem;
 import dev.earshot.runtime.core.ProcessContext;
 import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.member.MemberMachine;
@@ -36,6 +37,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     private final GroupBuilder<?, ?> settings;
     private final Mailboxes<P> mailboxes;
     private final Actors actors;
+    private final boolean ownsSystem;
     private final AtomicInteger inFlight = new AtomicInteger();
     private final AtomicReference<Looked> looked = new AtomicReference<>(Looked.NOTHING);
     private final Object proposing = new Object();
@@ -49,7 +51,9 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     private volatile boolean failed;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    RunningGroup(GroupBuilder<?, ?> settings, Protocol<P> protocol) {
+    /** The system is the application's, or null if the group is to have its own. */
+    RunningGroup(GroupBuilder<?, ?> settings, Protocol<P> protocol, ActorSystem<?> system) {
+        this.ownsSystem = system == null;
         this.settings = settings;
         this.protocol = protocol;
         this.faults = settings.faults;
@@ -61,15 +65,20 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
                 n,
                 silent -> mailboxes.everybody(
                         (member, now) -> member.suspect(silent.without(Pid.of(member.self())), now)));
-        this.actors = actors();
+        this.actors = actors(system);
+        if (!ownsSystem) {
+            actors.onShutdown(system, this::stop);
+        }
     }
 
-    private Actors actors() {
+    private Actors actors(ActorSystem<?> system) {
         List<MemberMachine<P>> members = new ArrayList<>();
         for (int p = 0; p < n; p++) {
             members.add(member(Pid.of(p)));
         }
-        return Actors.start(members, mailboxes, settings.threads);
+        return ownsSystem
+                ? Actors.start(members, mailboxes, settings.threads)
+                : Actors.startIn(system, members, mailboxes);
     }
 
     private MemberMachine<P> member(Pid p) {
@@ -280,7 +289,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
                 member.posted());
     }
 
-    /** Whoever calls this waits until all have stopped, unless that would be on one of their own threads. */
+    /** Whoever calls this waits until all have stopped, unless that could block an actor. */
     void stop() {
         synchronized (proposing) {
             if (!stopped) {
@@ -292,7 +301,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
                 actors.terminated().whenComplete((done, thrown) -> ended.complete(null));
             }
         }
-        if (!mailboxes.isOwnThread()) {
+        if (ownsSystem && !mailboxes.isOwnThread()) {
             ended.join();
         }
     }

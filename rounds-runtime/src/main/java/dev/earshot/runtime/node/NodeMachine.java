@@ -218,6 +218,11 @@ public final class NodeMachine<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /** The failure that a reply of the kind {@link Reply.Kind#ABSENT} stands for. */
+    public static NoResultException noResult(long instance) {
+        return new NoResultException(instance);
+    }
+
     /** The asker is gone, and gets no more replies. */
     public void forget(Consumer<Reply> asker) {
         groups.forget(asker);

@@ -1,0 +1,43 @@
+package dev.earshot.runtime.typed;
+
+import akka.Done;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Extension;
+import akka.actor.typed.ExtensionId;
+import dev.earshot.runtime.core.RefusedException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Lets one actor of a system be a process at a time, and has its successor wait until the journal is closed. */
+final class LocalProcesses implements Extension {
+    static final ExtensionId<LocalProcesses> ID = new ExtensionId<>() {
+        @Override
+        public LocalProcesses createExtension(ActorSystem<?> system) {
+            return new LocalProcesses();
+        }
+    };
+
+    private final Map<String, ActorRef<?>> holders = new ConcurrentHashMap<>();
+    private final Map<String, CompletableFuture<?>> closing = new ConcurrentHashMap<>();
+
+    /**
+     * Takes the process. The future completes when the last holder's journal is closed.
+     *
+     * @throws RefusedException if another actor has it
+     */
+    CompletableFuture<?> claim(MemberSetup<?> process, ActorRef<?> actor) {
+        ActorRef<?> holder = holders.putIfAbsent(process.name(), actor);
+        if (holder != null) {
+            throw process.takenBy(holder.path().toString());
+        }
+        return closing.getOrDefault(process.name(), CompletableFuture.completedFuture(Done.done()));
+    }
+
+    void release(MemberSetup<?> process, CompletableFuture<?> closed) {
+        closing.put(process.name(), closed);
+        var unused = closed.thenRun(() -> closing.remove(process.name(), closed));
+        holders.remove(process.name());
+    }
+}

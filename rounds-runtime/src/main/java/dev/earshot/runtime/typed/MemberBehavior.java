@@ -1,0 +1,159 @@
+package dev.earshot.runtime.typed;
+
+import akka.NotUsed;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.MailboxSelector;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.StatusReply;
+import akka.stream.BufferOverflowException;
+import akka.stream.javadsl.Source;
+import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.node.Decision;
+import dev.earshot.runtime.node.NoResultException;
+import dev.earshot.runtime.node.Probe;
+import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.wire.MemberStatus;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the behavior of one process of a group. Its rounds and timers run in the actor, and its journal is written on
+ * a blocking dispatcher. The members of a group find each other through the receptionist. What is not set here is read
+ * from {@code earshot.member} in the system's configuration.
+ *
+ * <p>The actor fails with a {@link RefusedException} if its journal cannot be used, or another actor is its process
+ * already. Supervise it with a back-off. It stops in coordinated shutdown.
+ *
+ * @param <I> the inputs of the algorithm
+ * @param <O> its results
+ * @param <P> its processes
+ */
+public final class MemberBehavior<I, O, P extends RoundProcess<?, ?>> {
+    /** A message to a member, from its own actor system: commands and replies have no serializer. */
+    public interface Command<I, O> {}
+
+    /**
+     * Gives the process its input for an instance, unless it has one. It is safe to propose again.
+     *
+     * @param instance from 1, and roughly in order
+     * @param replyTo gets the result once that is in the journal. The errors are {@link RejectedExecutionException}
+     *     under overload, {@link IllegalArgumentException} for a bad number or input, {@link NoResultException},
+     *     {@link ProcessFailure}, and {@link CancellationException} if the actor stops or restarts.
+     */
+    public record Propose<I, O>(long instance, I input, ActorRef<StatusReply<Decision<O>>> replyTo)
+            implements Command<I, O> {
+        /** Rejects a missing {@code replyTo}. */
+        public Propose {
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
+
+    /** Asks for the member's status. Once the journal is open, the answer does not wait for the disk. */
+    public record GetStatus<I, O>(ActorRef<StatusReply<MemberStatus>> replyTo) implements Command<I, O> {
+        /** Rejects a missing {@code replyTo}. */
+        public GetStatus {
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
+
+    private final Protocol<P> protocol;
+    private Class<?> values = Integer.class;
+    private @Nullable RoundPolicy policy;
+    private @Nullable LongFunction<? extends I> joining;
+    private @Nullable Supplier<? extends Disk> disk;
+    private @Nullable Probe<P> probe;
+
+    private MemberBehavior(Protocol<P> protocol) {
+        this.protocol = Objects.requireNonNull(protocol, "protocol");
+    }
+
+    /** A builder for members that run this algorithm. */
+    public static <I, O, P extends RoundProcess<I, O>> MemberBehavior<I, O, P> of(Supplier<P> algorithm) {
+        return new MemberBehavior<>(Protocol.of(algorithm));
+    }
+
+    /** The same for an algorithm whose types are not known to the compiler. */
+    public static <P extends RoundProcess<?, ?>> MemberBehavior<Object, Object, P> ofAny(Protocol<P> protocol) {
+        return new MemberBehavior<>(protocol);
+    }
+
+    /** Sets the type argument of the algorithm, if it has one. The default is Integer. */
+    public MemberBehavior<I, O, P> values(Class<?> type) {
+        values = Objects.requireNonNull(type, "values");
+        return this;
+    }
+
+    /** Sets the round policy, in place of {@code earshot.member.timeout}. */
+    public MemberBehavior<I, O, P> policy(RoundPolicy rounds) {
+        policy = Objects.requireNonNull(rounds, "policy");
+        return this;
+    }
+
+    /** Gives the input for an instance that others began, in the actor. By default the member waits for a proposal. */
+    public MemberBehavior<I, O, P> joining(LongFunction<? extends I> inputs) {
+        joining = Objects.requireNonNull(inputs, "joining");
+        return this;
+    }
+
+    /** Overrides {@code earshot.member.journal}. Each start of the actor takes a disk, and closes it at its end. */
+    public MemberBehavior<I, O, P> disk(Supplier<? extends Disk> journal) {
+        disk = Objects.requireNonNull(journal, "disk");
+        return this;
+    }
+
+    /** Lets a test observe its rounds and inject faults. */
+    public MemberBehavior<I, O, P> probe(Probe<P> experiment) {
+        probe = Objects.requireNonNull(experiment, "probe");
+        return this;
+    }
+
+    /**
+     * The behavior of one process, to be spawned with {@link #props}. Later changes of this builder do not affect it. A
+     * process without an earlier journal votes only after all others have accepted it.
+     *
+     * @param group a name that is unique in the cluster: lower-case letters, digits and hyphens
+     * @param n the size of the group, whatever the size of the cluster
+     * @param process from 0 to n - 1
+     * @throws IllegalArgumentException if the name or a number is out of range
+     */
+    public Behavior<Command<I, O>> create(String group, int n, int process) {
+        if (!group.matches("[a-z][a-z0-9-]{0,62}")) {
+            throw new IllegalArgumentException("the group is named '" + group
+                    + "'; write a lower-case letter and then at most 62 lower-case letters, digits or hyphens");
+        }
+        if (process < 0 || process >= n) {
+            throw new IllegalArgumentException(
+                    "there is no process " + process + " in a group of " + n + "; they are numbered from 0 to n - 1");
+        }
+        MemberSetup<P> setup = new MemberSetup<>(group, n, process, protocol, values, policy, joining, disk, probe);
+        return Behaviors.setup(context -> new RunningMember<>(context, setup).behavior());
+    }
+
+    /** Selects {@code earshot.rounds-dispatcher}, and a bounded mailbox that answers what it has no room for. */
+    public static Props props() {
+        return MailboxSelector.fromConfig("earshot.member.mailbox")
+                .withDispatcherFromConfig("earshot.rounds-dispatcher");
+    }
+
+    /**
+     * The decisions of a member: first those that it retains, then each new one. They are not ordered by instance, and
+     * instances in which it took no part are missing. The stream fails when the member stops or restarts.
+     *
+     * <p>While the stream is {@code stream-buffer} decisions behind, the member rejects proposals. It still joins the
+     * instances of others, so a stream that falls behind by a further {@code stream-buffer + 3 * most-instances} fails
+     * with a {@link BufferOverflowException}.
+     */
+    public static <I, O> Source<Decision<O>, NotUsed> decisions(ActorRef<Command<I, O>> member) {
+        return DecisionStreams.source(member);
+    }
+}

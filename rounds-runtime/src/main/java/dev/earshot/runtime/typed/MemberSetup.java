@@ -1,0 +1,90 @@
+package dev.earshot.runtime.typed;
+
+import com.typesafe.config.Config;
+import dev.earshot.runtime.core.ProcessContext;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.journal.FileDisk;
+import dev.earshot.runtime.journal.JournalFile;
+import dev.earshot.runtime.node.NodeSettings;
+import dev.earshot.runtime.node.Probe;
+import dev.earshot.runtime.notation.Policies;
+import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** What a {@link MemberBehavior} was given. The configuration supplies what is null. */
+record MemberSetup<P extends RoundProcess<?, ?>>(
+        String group,
+        int n,
+        int self,
+        Protocol<P> protocol,
+        Class<?> values,
+        @Nullable RoundPolicy policy,
+        @Nullable LongFunction<?> joining,
+        @Nullable Supplier<? extends Disk> disk,
+        @Nullable Probe<P> probe) {
+    private static final int LARGEST = 1 << 24;
+
+    String name() {
+        return "p" + self + " of the group '" + group + "'";
+    }
+
+    /** No start is vouched for as the first: a supervisor would repeat that, and the process could vote twice. */
+    NodeSettings settings(Config config) {
+        RoundPolicy rounds = policy != null ? policy : configuredPolicy(config);
+        ProcessContext.check(protocol, n, rounds);
+        return new NodeSettings(
+                self,
+                false,
+                rounds,
+                count(config, "most-instances"),
+                count(config, "results"),
+                NodeSettings.INTAKE,
+                JournalFile.FILE_BYTES,
+                joining);
+    }
+
+    private static RoundPolicy configuredPolicy(Config config) {
+        try {
+            return RoundPolicy.of(Policies.timeout(config.getString("timeout")));
+        } catch (IllegalArgumentException e) {
+            throw bad(config, "timeout", e.getMessage() + "; it is " + Policies.TIMEOUTS);
+        }
+    }
+
+    @Nullable
+    Disk newDisk(Config config) {
+        if (disk != null) {
+            return Objects.requireNonNull(disk.get(), "the supplier of disks returned null");
+        }
+        String folder = config.getString("journal");
+        if (folder.isBlank() || folder.matches("off|false|no")) {
+            throw bad(config, "journal", "it is a folder, or none");
+        }
+        return folder.equals("none") ? null : new FileDisk(Path.of(folder, group, "p" + self));
+    }
+
+    RefusedException takenBy(String holder) {
+        return new RefusedException(name() + " runs already, as " + holder
+                + "; give each actor a process of its own, or wait until that one has stopped");
+    }
+
+    static int count(Config config, String key) {
+        int value = config.getInt(key);
+        if (value < 1 || value > LARGEST) {
+            throw bad(config, key, "it is a whole number from 1 to " + LARGEST);
+        }
+        return value;
+    }
+
+    private static RefusedException bad(Config config, String key, String why) {
+        return new RefusedException(config.getValue(key).origin().description() + ": " + key + " is '"
+                + config.getAnyRef(key) + "': " + why);
+    }
+}

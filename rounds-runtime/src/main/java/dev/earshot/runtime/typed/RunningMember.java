@@ -1,0 +1,338 @@
+package dev.earshot.runtime.typed;
+
+import akka.Done;
+import akka.actor.Cancellable;
+import akka.actor.CoordinatedShutdown;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.PreRestart;
+import akka.actor.typed.Signal;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.pattern.StatusReply;
+import com.typesafe.config.Config;
+import dev.earshot.runtime.akka.cluster.MemberLog;
+import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.journal.Disk;
+import dev.earshot.runtime.node.Blueprint;
+import dev.earshot.runtime.node.Decision;
+import dev.earshot.runtime.node.NodeMachine;
+import dev.earshot.runtime.node.NodeSettings;
+import dev.earshot.runtime.node.Ports;
+import dev.earshot.runtime.typed.DecisionStreams.Subscribe;
+import dev.earshot.runtime.typed.MemberBehavior.Command;
+import dev.earshot.runtime.typed.MemberBehavior.GetStatus;
+import dev.earshot.runtime.typed.MemberBehavior.Propose;
+import dev.earshot.runtime.wire.Frame;
+import dev.earshot.runtime.wire.Reply;
+import dev.earshot.runtime.wire.Wire;
+import dev.earshot.specs.RoundProcess;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One start of a member's actor, which drives a {@link NodeMachine}. A turn's frames and results are held until the
+ * blocking dispatcher has synced its writes, and only then the next turn begins. Seen from outside, that is a machine
+ * that waits for its disk.
+ */
+final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
+    private record Opened(NodeMachine<?> machine, Wire wire) {}
+
+    private final ActorContext<Command<I, O>> context;
+    private final MemberSetup<P> setup;
+    private final int mostOpen;
+    private final Executor blocking;
+    private final @Nullable DeferredDisk disk;
+    private final DecisionStreams<O> streams;
+    private final LocalProcesses processes;
+    private final Waker<I, O> waker;
+    private final Discovery discovery;
+    private final Cancellable shutdownTask;
+    private final CompletableFuture<Opened> opened;
+    private final CompletableFuture<Done> closed = new CompletableFuture<>();
+    private final Set<Request> unanswered = new HashSet<>();
+    private final List<Request> waiting = new ArrayList<>();
+    private final List<Runnable> held = new ArrayList<>();
+
+    /** The latest work on the disk. The actor leaves the disk alone until that is done. */
+    private CompletableFuture<?> io;
+
+    private boolean started;
+    private boolean released;
+    private volatile boolean stopping;
+
+    RunningMember(ActorContext<Command<I, O>> context, MemberSetup<P> setup) {
+        ActorSystem<?> system = context.getSystem();
+        Config config = system.settings().config().getConfig("earshot.member");
+        NodeSettings settings = setup.settings(config);
+        this.context = context;
+        this.setup = setup;
+        this.mostOpen = 3 * settings.mostInstances();
+        this.streams = new DecisionStreams<>(MemberSetup.count(config, "stream-buffer"), mostOpen);
+        this.blocking =
+                system.dispatchers().lookup(DispatcherSelector.fromConfig(config.getString("journal-dispatcher")));
+        this.processes = system.registerExtension(LocalProcesses.ID);
+        CompletableFuture<?> predecessor = processes.claim(setup, context.getSelf());
+        this.waker = new Waker<>(context);
+        try {
+            Disk given = setup.newDisk(config);
+            this.disk = given == null ? null : new DeferredDisk(given);
+            this.shutdownTask = CoordinatedShutdown.get(system)
+                    .addCancellableTask(
+                            system.settings().config().getString("earshot.shutdown-phase"),
+                            "stop " + setup.name(),
+                            (Supplier<CompletionStage<Done>>) this::stop);
+        } catch (RuntimeException e) {
+            waker.close();
+            processes.release(setup, predecessor);
+            throw e;
+        }
+        this.opened = predecessor.thenApplyAsync(any -> open(settings), blocking);
+        this.discovery = new Discovery(context, setup, this::arrived);
+        this.io = wakeAfter(opened);
+    }
+
+    /** Reads the journal, on the blocking dispatcher. */
+    private Opened open(NodeSettings settings) {
+        Blueprint<P> blueprint =
+                new Blueprint<>(setup.group(), setup.n(), 1, setup.protocol(), setup.values(), setup.probe() != null);
+        return new Opened(
+                new NodeMachine<>(blueprint, settings, disk, new SecureRandom(), this, setup.probe()),
+                blueprint.wire());
+    }
+
+    private CompletableFuture<?> wakeAfter(CompletableFuture<?> work) {
+        var unused = work.whenComplete((done, failure) -> waker.wake());
+        return work;
+    }
+
+    /** The gate is registered only after the journal is open. */
+    private void arrived(byte[] frame) {
+        if (opened.join().machine().arrived(frame)) {
+            waker.wake();
+        }
+    }
+
+    private CompletionStage<Done> stop() {
+        stopping = true;
+        waker.wake();
+        return closed;
+    }
+
+    Behavior<Command<I, O>> behavior() {
+        return Behaviors.receive((any, command) -> receive(command), (any, signal) -> onSignal(signal));
+    }
+
+    private Behavior<Command<I, O>> receive(Command<I, O> command) {
+        if (stopping) {
+            MemberMailbox.fail(command, cancelled());
+            return Behaviors.stopped();
+        }
+        try {
+            if (command instanceof Waker.Wake) {
+                onWake();
+            } else if (command instanceof GetStatus<I, O> question && started) {
+                answer(question);
+            } else {
+                accept(command);
+            }
+            return Behaviors.same();
+        } catch (RuntimeException | Error e) {
+            // the machine must not go on, even if the supervisor resumes
+            stop();
+            if (e instanceof CompletionException && e.getCause() instanceof RuntimeException cause) {
+                throw cause;
+            }
+            throw e;
+        }
+    }
+
+    private void answer(GetStatus<I, O> question) {
+        question.replyTo().tell(StatusReply.success(opened.join().machine().status()));
+    }
+
+    private void accept(Command<I, O> command) {
+        if (unanswered.size() >= mostOpen) {
+            MemberMailbox.fail(command, busy());
+        } else if (command instanceof Propose && streams.isBehind()) {
+            MemberMailbox.fail(
+                    command,
+                    new RejectedExecutionException("a stream of the decisions of " + setup.name()
+                            + " is behind; wait until it has caught up, or raise stream-buffer"));
+        } else {
+            Request request = new Request(command);
+            unanswered.add(request);
+            waiting.add(request);
+            waker.wakeAfterOthers();
+        }
+    }
+
+    private void onWake() {
+        waker.woken();
+        if (!io.isDone()) {
+            return;
+        }
+        io.join();
+        if (!held.isEmpty()) {
+            // proposals that follow from these results should share the next sync
+            emit();
+            waker.wakeAfterOthers();
+            return;
+        }
+        discovery.maintain(now());
+        NodeMachine<?> machine = opened.join().machine();
+        if (!started) {
+            started = true;
+            machine.start();
+        }
+        machine.begin();
+        waiting.forEach(Request::begin);
+        waiting.clear();
+        long next = machine.finish();
+        if (disk != null && disk.isDirty()) {
+            io = wakeAfter(CompletableFuture.runAsync(disk::flush, blocking));
+        } else {
+            emit();
+            waker.wakeAt(next);
+        }
+    }
+
+    private void emit() {
+        held.forEach(Runnable::run);
+        held.clear();
+    }
+
+    private Behavior<Command<I, O>> onSignal(Signal signal) {
+        if (!released && (signal instanceof PostStop || signal instanceof PreRestart)) {
+            released = true;
+            processes.release(setup, closed);
+            var unused = io.whenCompleteAsync((done, failure) -> closeDisk(), blocking);
+            waker.close();
+            RuntimeException reason = cancelled();
+            unanswered.forEach(request -> MemberMailbox.fail(request.command, reason));
+            streams.failAll(reason);
+            if (signal instanceof PreRestart) {
+                discovery.close();
+            }
+        }
+        return Behaviors.same();
+    }
+
+    private void closeDisk() {
+        try {
+            if (disk != null) {
+                disk.close();
+            }
+        } catch (RuntimeException e) {
+            MemberLog.warn(setup.name() + " cannot close its journal", e);
+        } finally {
+            shutdownTask.cancel();
+            closed.complete(Done.done());
+        }
+    }
+
+    private RuntimeException busy() {
+        return new RejectedExecutionException(
+                setup.name() + " has too many proposals without a result; wait for some, or raise most-instances");
+    }
+
+    private RuntimeException cancelled() {
+        return new CancellationException(setup.name() + " has stopped; ask again when it is back");
+    }
+
+    @Override
+    public long now() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public void send(int to, byte[] frame) {
+        held.add(() -> discovery.send(to, frame));
+    }
+
+    @Override
+    public void notice(String line) {
+        MemberLog.info(setup.group() + ": " + line);
+    }
+
+    @Override
+    public void outcome(Reply reply, long nanos) {
+        if (reply.isResult()) {
+            held.add(() -> streams.publish(decision(reply.instance(), reply.value())));
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private Decision<O> decision(long instance, Object value) {
+        return new Decision<>(0, instance, (O) value);
+    }
+
+    /** A command until its answer. Equal commands are different requests. */
+    private final class Request {
+        final Command<I, O> command;
+
+        Request(Command<I, O> command) {
+            this.command = command;
+        }
+
+        void begin() {
+            if (command instanceof Propose<I, O> propose) {
+                propose(propose);
+            } else if (command instanceof Subscribe<I, O> stream) {
+                List<Decision<O>> retained = opened.join().machine().results().stream()
+                        .map(it -> decision(it.instance(), it.value()))
+                        .toList();
+                whenDurable(() -> streams.add(stream, retained));
+            } else if (command instanceof GetStatus<I, O> question) {
+                unanswered.remove(this);
+                answer(question);
+            } else {
+                unanswered.remove(this);
+                context.getSystem().deadLetters().tell(command);
+            }
+        }
+
+        private void propose(Propose<I, O> propose) {
+            Frame.Input input;
+            try {
+                input = opened.join().wire().input(setup.self(), 0, propose.instance(), propose.input());
+            } catch (IllegalArgumentException e) {
+                unanswered.remove(this);
+                MemberMailbox.fail(propose, e);
+                return;
+            }
+            opened.join()
+                    .machine()
+                    .request(input, reply -> whenDurable(() -> propose.replyTo().tell(translated(reply))));
+        }
+
+        private StatusReply<Decision<O>> translated(Reply reply) {
+            return switch (reply.kind()) {
+                case OUTPUT, LEARNED -> StatusReply.success(decision(reply.instance(), reply.value()));
+                case FAILED -> StatusReply.error(ProcessFailure.reported((String) reply.value(), false));
+                case ABSENT -> StatusReply.error(NodeMachine.noResult(reply.instance()));
+                case BUSY -> StatusReply.error(busy());
+            };
+        }
+
+        private void whenDurable(Runnable answer) {
+            held.add(() -> {
+                unanswered.remove(this);
+                answer.run();
+            });
+        }
+    }
+}
