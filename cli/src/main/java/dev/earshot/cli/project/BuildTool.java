@@ -66,7 +66,7 @@ enum BuildTool {
     }
 
     /** The part of a build file that declares the dependencies of an algorithm and its test. */
-    String dependencies(boolean withCatalogue) {
+    String dependencies(boolean withCatalogue, boolean withAkka) {
         String catalogue = switch (this) {
             case MAVEN -> """
                     <dependency>
@@ -77,17 +77,22 @@ enum BuildTool {
             case GRADLE -> "implementation(\"dev.earshot:earshot-protocols\")";
         };
         return Templates.filled(
-                templates + "dependencies" + suffix, Map.of("catalogue", withCatalogue ? catalogue : ""));
+                templates + "dependencies" + suffix,
+                Map.of(
+                        "catalogue",
+                        withCatalogue ? catalogue : "",
+                        "akka",
+                        withAkka ? Templates.text("akka/dependencies.xml") : ""));
     }
 
     /** The build files of a new project, its workflow and what git ignores. */
-    Map<String, String> project(String artifact, Starter starter) {
+    Map<String, String> project(String artifact, Starter starter, boolean withAkka) {
         Map<String, String> values = Map.of(
                 "package", starter.names().packageName(),
                 "artifact", artifact,
                 "version", Templates.version(),
                 "repositories", repositories(),
-                "dependencies", dependencies(starter.usesCatalogue()),
+                "dependencies", dependencies(starter.usesCatalogue(), withAkka),
                 "compiler", String.join(this == MAVEN ? " " : "\", \"", LauncherFiles.compilerOptions()),
                 "steps", Templates.text(templates + "steps.yml"));
         Map<String, String> files = new LinkedHashMap<>();

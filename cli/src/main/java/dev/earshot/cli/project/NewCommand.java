@@ -58,6 +58,12 @@ public final class NewCommand implements Command {
     boolean gradle;
 
     @Option(
+            names = "--akka",
+            description =
+                    "Add an Akka Cluster application of three nodes, built with Maven (default of --from: LastVoting).")
+    boolean akka;
+
+    @Option(
             names = {"--add", "--upgrade"},
             description = "Put this Earshot into the existing project in DIR, in place of any other, and print what its"
                     + " build lacks.")
@@ -82,13 +88,20 @@ public final class NewCommand implements Command {
     }
 
     private String create(ProjectFolder project, Console console) throws IOException {
+        if (akka && gradle) {
+            throw new InputException("the application of --akka is built with Maven; leave out --gradle");
+        }
         project.requireEmpty();
         Artifacts artifacts = Artifacts.find(console);
         Starter starter = starter(artifacts);
         BuildTool tool = gradle ? BuildTool.GRADLE : BuildTool.MAVEN;
-        project.create(tool, starter, artifacts);
+        if (akka) {
+            AkkaApplication.check(starter);
+        }
+        project.create(tool, starter, akka, artifacts);
         JavaNames names = starter.names();
-        List<String> next = Stream.of(enter(project, console), tool.command, "./earshot " + starter.check())
+        List<String> next = Stream.of(
+                        enter(project, console), tool.command, "./earshot " + starter.check(), akka ? "./cluster" : "")
                 .filter(command -> !command.isEmpty())
                 .toList();
         return "MADE " + folder + "\n"
@@ -113,11 +126,11 @@ public final class NewCommand implements Command {
     }
 
     private Starter starter(Artifacts artifacts) {
-        if (from == null) {
+        if (from == null && !akka) {
             return Starter.ofTutorial(
                     new JavaNames(packageName, Objects.requireNonNullElse(className, Starter.TUTORIAL)));
         }
-        Entry entry = Catalog.find(from)
+        Entry entry = Catalog.find(Objects.requireNonNullElse(from, AkkaApplication.ALGORITHM))
                 .orElseThrow(() -> new InputException("--from is '" + from + "', which is not in the catalogue"
                         + Nearest.question(from, Catalog.names()) + "; see "
                         + ShellWords.quoted(Launcher.command().orElse("earshot")) + " list"));
@@ -128,7 +141,7 @@ public final class NewCommand implements Command {
     }
 
     private String upgrade(ProjectFolder project, Console console) throws IOException {
-        for (String option : List.of("--from", "--name", "--package")) {
+        for (String option : List.of("--from", "--name", "--package", "--akka")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new InputException(option + " is for a new project, and --add or --upgrade writes no algorithm;"
                         + " leave out one of them");
@@ -154,7 +167,7 @@ public final class NewCommand implements Command {
         if (done.former().isEmpty()) {
             text.append(advice(
                             tool == BuildTool.MAVEN ? "<properties> in pom.xml" : tool.versionFile, tool.versionLine()))
-                    .append(advice(buildFile, tool.dependencies(false)));
+                    .append(advice(buildFile, tool.dependencies(false, false)));
         }
         return text.toString();
     }

@@ -41,12 +41,17 @@ record ProjectFolder(Path root, Path shown) {
     record Upgrade(Optional<String> former, List<String> edited, boolean hasRepository) {}
 
     /** Makes a project in a folder that {@link #requireEmpty} accepts. */
-    void create(BuildTool tool, Starter starter, Artifacts artifacts) throws IOException {
+    void create(BuildTool tool, Starter starter, boolean withAkka, Artifacts artifacts) throws IOException {
         Transaction files = new Transaction(root);
         String artifact = artifact(starter);
-        tool.project(artifact, starter).forEach(files::write);
-        starter.sources().forEach(files::write);
-        files.write("README.md", readme(tool, artifact, starter));
+        Map<String, String> texts = tool.project(artifact, starter, withAkka);
+        texts.putAll(starter.sources());
+        texts.put("README.md", readme(tool, artifact, starter));
+        if (withAkka) {
+            AkkaApplication.addTo(texts, starter.names());
+            files.writeScript("cluster", AkkaApplication.script(starter.names()));
+        }
+        texts.forEach(files::write);
         vendor(files, tool, artifacts);
         files.commit();
     }

@@ -17,6 +17,7 @@
     <artifactId>earshot-specs</artifactId>
   </dependency>
   @catalogue@
+  @akka@
   <dependency>
     <groupId>dev.earshot</groupId>
     <artifactId>earshot-verifier</artifactId>

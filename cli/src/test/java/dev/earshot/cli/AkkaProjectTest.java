@@ -1,0 +1,233 @@
+package dev.earshot.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.cli.project.FixtureRepository;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
+import dev.earshot.runtime.akka.cluster.Loopback;
+import dev.earshot.runtime.monitor.Conformance;
+import dev.earshot.runtime.monitor.Recorder;
+import dev.earshot.runtime.wire.Endpoint;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The application of {@code new --akka}. */
+class AkkaProjectTest {
+    private static final Pattern DECIDED = Pattern.compile("decided (\\d+) in instance (\\d+)\n");
+
+    @TempDir
+    Path folder;
+
+    private final Map<Integer, Process> nodes = new HashMap<>();
+    private List<Integer> ports = List.of();
+
+    @BeforeEach
+    void name_the_repository() {
+        System.setProperty("earshot.repository", FixtureRepository.shared().toString());
+    }
+
+    @AfterEach
+    void clean_up() {
+        System.clearProperty("earshot.repository");
+        nodes.keySet().forEach(this::kill);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            --gradle           | the application of --akka is built with Maven; leave out --gradle
+            --add              | --akka is for a new project
+            --name=ClusterNode | --name is 'ClusterNode', which the application uses for something else
+            --from=BenOr       | --from is 'BenOr', but the application of --akka needs consensus on any values
+            """)
+    void what_would_not_build_is_refused(String option, String message) {
+        assertThat(Ran.in(folder, "new", ".", "--akka", option).err()).startsWith("error: " + message);
+        assertThat(folder).isEmptyDirectory();
+    }
+
+    @Tag("medium")
+    @Test
+    void the_application_compiles_without_a_warning() {
+        compile();
+
+        assertThat(folder.resolve("cluster")).isExecutable().content().contains("org.example.ClusterNode");
+        assertThat(folder.resolve("pom.xml")).content().contains("earshot-rounds-runtime");
+    }
+
+    @Tag("heavy")
+    @Test
+    void three_jvms_survive_kills_and_a_partition_and_their_runs_replay_in_lock_step() throws Exception {
+        compile();
+        ports = GroupConfig.read(Loopback.write(folder, 3, "")).members().stream()
+                .map(Endpoint::port)
+                .toList();
+        for (int p = 0; p < 3; p++) {
+            start(p);
+        }
+        awaitDecisions(0, 1, 2);
+
+        kill(0);
+        awaitDecisions(1, 2);
+        start(0);
+        awaitDecisions(0, 1, 2);
+
+        nodes.get(2)
+                .outputWriter()
+                .append(ports.get(0) + " " + ports.get(1) + "\n")
+                .flush();
+        await("the resolver ends p2", () -> !nodes.get(2).isAlive());
+        assertThat(text("p2.err")).contains("SBR took decision DownReachable");
+        awaitDecisions(0, 1);
+        start(2);
+        awaitDecisions(0, 1, 2);
+
+        // the majority is now of the two that came back
+        kill(1);
+        awaitDecisions(0, 2);
+        nodes.keySet().forEach(this::kill);
+
+        assertThat(List.of(text("p0.err"), text("p2.err"))).allMatch(log -> log.contains("has read its journal"));
+        try (URLClassLoader classes = new URLClassLoader(
+                new URL[] {folder.resolve("classes").toUri().toURL()},
+                getClass().getClassLoader())) {
+            replay(Protocol.of(classes.loadClass("org.example.MyLastVoting"), Map.of()));
+        }
+    }
+
+    private <P extends RoundProcess<?, ?>> void replay(Protocol<P> protocol) {
+        Map<Integer, Recorder<P>> runs = new TreeMap<>();
+        for (int p = 0; p < 3; p++) {
+            new RecordedNode<>(protocol)
+                    .read(
+                            text("p" + p + ".out"),
+                            Pid.of(p),
+                            instance -> runs.computeIfAbsent(
+                                    (int) instance,
+                                    i -> new Recorder<>(protocol, List.of(10 * i, 10 * i + 1, 10 * i + 2))));
+        }
+        assertThat(runs).hasSizeGreaterThanOrEqualTo(18);
+        runs.forEach((instance, run) -> Conformance.check(protocol, run.record(), "instance " + instance));
+        assertThat(Stream.of(0, 1, 2).flatMap(this::decisions))
+                .allSatisfy(told -> assertThat(runs.get(instance(told)).record().processes().stream()
+                                .flatMap(it -> it.output().stream())
+                                .map(it -> it.value().toString()))
+                        .containsOnly(told.group(1)));
+    }
+
+    private void compile() {
+        assertThat(Ran.in(folder, "new", ".", "--akka").out()).endsWith("./cluster\n");
+        Path sources = folder.resolve("src/main/java/org/example");
+        assertThat(Javac.run(List.of(
+                        "-Xlint:all",
+                        "-encoding",
+                        "UTF-8",
+                        "-d",
+                        folder.resolve("classes").toString(),
+                        sources.resolve("ClusterNode.java").toString(),
+                        sources.resolve("MyLastVoting.java").toString())))
+                .isEmpty();
+    }
+
+    private void start(int p) throws IOException {
+        nodes.put(
+                p,
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:+UseSerialGC",
+                                "-Dport0=" + ports.get(0),
+                                "-Dport1=" + ports.get(1),
+                                "-Dport2=" + ports.get(2),
+                                "-Dlogback.configurationFile=src/main/resources/logback.xml",
+                                "-Dakka.remote.artery.advanced.test-mode=on",
+                                "-Dakka.cluster.split-brain-resolver.stable-after=10s",
+                                // on a slow machine, the resolver must not down all, nor the first seed form a second
+                                // cluster
+                                "-Dakka.cluster.split-brain-resolver.down-all-when-unstable=off",
+                                "-Dakka.cluster.seed-node-timeout=" + (p == 0 && nodes.containsKey(p) ? "20s" : "3s"),
+                                "-cp",
+                                String.join(
+                                        File.pathSeparator,
+                                        "classes",
+                                        "src/main/resources",
+                                        System.getProperty("java.class.path")),
+                                RecordedNode.class.getName(),
+                                "" + p)
+                        .directory(folder.toFile())
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                                folder.resolve("p" + p + ".out").toFile()))
+                        .redirectError(ProcessBuilder.Redirect.appendTo(
+                                folder.resolve("p" + p + ".err").toFile()))
+                        .start());
+    }
+
+    private void kill(int p) {
+        nodes.get(p).destroyForcibly().onExit().join();
+    }
+
+    private Stream<MatchResult> decisions(int p) {
+        return DECIDED.matcher(text("p" + p + ".out")).results();
+    }
+
+    private static int instance(MatchResult decision) {
+        return Integer.parseInt(decision.group(2));
+    }
+
+    /** Waits until each of these has three decisions above all that are known now. */
+    private void awaitDecisions(int... processes) throws InterruptedException {
+        int highest = Stream.of(0, 1, 2)
+                .flatMap(this::decisions)
+                .mapToInt(AkkaProjectTest::instance)
+                .max()
+                .orElse(0);
+        for (int p : processes) {
+            await(
+                    "p" + p + " decides above " + highest,
+                    () -> decisions(p).filter(it -> instance(it) > highest).count() >= 3);
+        }
+    }
+
+    private void await(String what, BooleanSupplier condition) throws InterruptedException {
+        long limit = System.nanoTime() + TimeUnit.MINUTES.toNanos(4);
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() > limit) {
+                throw new AssertionError(
+                        String.join("\n", "in vain: " + what, text("p0.err"), text("p1.err"), text("p2.err")));
+            }
+            Thread.sleep(200);
+        }
+    }
+
+    private String text(String file) {
+        try {
+            return Files.readString(folder.resolve(file), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
