@@ -19,7 +19,7 @@ final class GroupEngine implements Engine {
     private final Semaphore idle = new Semaphore(0);
     private volatile long until;
 
-    private GroupEngine(Group<Integer, Integer> group, int inFlight) {
+    GroupEngine(Group<Integer, Integer> group, int inFlight) {
         this.group = group;
         this.inputs = Algorithm.inputs(group.n());
         this.inFlight = inFlight;

@@ -15,9 +15,11 @@ class ArchitectureTest {
             slices().matching("dev.earshot.benchmarks.(*)..").should().beFreeOfCycles();
 
     @ArchTest
-    static final ArchRule only_the_floor_sees_akka = noClasses()
+    static final ArchRule only_the_floor_and_the_application_see_akka = noClasses()
             .that()
             .resideOutsideOfPackage("dev.earshot.benchmarks.floor..")
+            .and()
+            .haveNameNotMatching(".*\\.(InApplication|MembersEngine)")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("akka..", "com.typesafe..", "scala..");
