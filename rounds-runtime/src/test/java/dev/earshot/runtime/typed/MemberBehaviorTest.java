@@ -46,6 +46,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +145,7 @@ class MemberBehaviorTest {
         assertThat(propose(kit, spawn(durable, 3, 0), 1, "other").join()).isEqualTo(decided);
     }
 
+    @Tag("medium")
     @Test
     void a_member_without_a_journal_does_not_vote_in_what_it_has_forgotten() {
         var members = three(voting());
@@ -156,6 +158,7 @@ class MemberBehaviorTest {
         assertThat(propose(kit, again, 2, "b").join()).isIn("b", "joined");
     }
 
+    @Tag("medium")
     @Test
     void timers_close_the_rounds_of_a_stopped_coordinator() {
         var members = three(voting());
@@ -164,6 +167,7 @@ class MemberBehaviorTest {
         assertThat(propose(kit, members.get(1), 1, "b").join()).isIn("b", "joined");
     }
 
+    @Tag("medium")
     @Test
     void no_frame_leaves_before_its_sync() {
         var members = three(voting().disk(() -> disk).joining(any -> "joined"));
@@ -198,6 +202,7 @@ class MemberBehaviorTest {
         assertThat(disk.threads).isNotEmpty().allMatch(name -> name.contains("blocking-io"));
     }
 
+    @Tag("medium")
     @Test
     void a_successor_waits_for_the_last_write_of_a_stopped_member() {
         var member = alone(SupervisorStrategy.stop());
@@ -214,6 +219,7 @@ class MemberBehaviorTest {
         assertThat(again.join()).isEqualTo("b");
     }
 
+    @Tag("medium")
     @Test
     void a_supervisor_restarts_a_member_from_its_journal() {
         var member = alone(SupervisorStrategy.restart().withStopChildren(false));
@@ -229,6 +235,7 @@ class MemberBehaviorTest {
         assertThat(propose(kit, member, 2, "b").join()).isEqualTo("b");
     }
 
+    @Tag("medium")
     @Test
     void a_failed_member_stops_even_if_its_supervisor_resumes() {
         var member = alone(SupervisorStrategy.resume());
@@ -251,6 +258,7 @@ class MemberBehaviorTest {
         assertThat(propose(kit, first, 2, "b").join()).isEqualTo("b");
     }
 
+    @Tag("medium")
     @Test
     void bad_input_is_answered_and_the_journal_of_another_group_is_refused() {
         var member = alone(SupervisorStrategy.stop());
@@ -298,6 +306,7 @@ class MemberBehaviorTest {
         assertThat(propose(kit, member, next, "b").join()).isEqualTo("b");
     }
 
+    @Tag("medium")
     @Test
     void a_stream_that_the_other_members_outrun_fails() {
         var members = three(voting());
