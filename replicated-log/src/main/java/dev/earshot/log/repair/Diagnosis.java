@@ -69,7 +69,7 @@ public final class Diagnosis {
         return self + " reaches " + up + " of " + voters.size() + " voters, and a leader needs " + majority + ": "
                 + String.join("; ", causes) + "\n"
                 + (up + down.size() >= majority ? "bring back " + names(down) : "start the members")
-                + " with the folders that they last voted with; if those are lost, " + RECOVER;
+                + " with the latest folders; if those are lost, " + RECOVER;
     }
 
     private static String names(Collection<String> names) {

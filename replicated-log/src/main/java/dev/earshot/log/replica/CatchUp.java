@@ -1,6 +1,7 @@
 package dev.earshot.log.replica;
 
 import dev.earshot.log.message.Message;
+import dev.earshot.log.repair.Lineage;
 import dev.earshot.log.store.Advice;
 import dev.earshot.log.store.Store;
 import java.io.IOException;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class CatchUp {
     /** A member that ignores so many requests in a row may be unable to take a snapshot. */
     private static final int MOST_UNANSWERED = 8;
+
+    private static final long MOST_LISTENING_NANOS = 1_000_000_000;
 
     /** A snapshot that is being received. */
     private static final class Download {
@@ -33,6 +36,7 @@ final class CatchUp {
     private final State state;
     private final Peers peers;
     private final Snapshots snapshots;
+    private final long openedAt;
     private @Nullable Download download;
     private @Nullable Peer asked;
     private long askedAt;
@@ -52,6 +56,7 @@ final class CatchUp {
         this.state = state;
         this.peers = peers;
         this.snapshots = snapshots;
+        openedAt = host.now();
     }
 
     /** The member that is furthest ahead of this one, if any is; the one that is being asked while it can serve. */
@@ -105,7 +110,18 @@ final class CatchUp {
     }
 
     private boolean isAhead(Peer peer) {
-        return peer.commit > state.slot && peer.commit >= snapshots.lost && peer.isUp();
+        return peer.commit > state.slot
+                && peer.commit >= snapshots.lost
+                && peer.isUp()
+                && (!state.isBlank() || isCurrent(peer));
+    }
+
+    /** After a recovery, a member with an old folder may answer first. So the others get a moment to speak. */
+    private boolean isCurrent(Peer peer) {
+        boolean listens = host.now() - openedAt < Math.min(host.settings.timeout(), MOST_LISTENING_NANOS);
+        return peers.all().stream()
+                .noneMatch(other -> Lineage.replaces(other.lineage, peer.lineage)
+                        || (listens && other.isMember && other.lineage == 0 && other.contact.reachable));
     }
 
     private void ask(Peer source) {

@@ -24,6 +24,7 @@ final class Peer {
 
     long commit = UNKNOWN;
     long index = -1;
+    long lineage;
     boolean absent;
     boolean quorate = true;
 

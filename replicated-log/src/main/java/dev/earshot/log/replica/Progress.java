@@ -49,6 +49,7 @@ final class Progress {
         from.absent = packet.lineage() == 0;
         from.commit = packet.commit();
         from.index = packet.index();
+        from.lineage = packet.lineage();
         touchedElsewhere = Math.max(touchedElsewhere, packet.touched());
         floor = packet.floor() > 0 ? packet.floor() : floor;
     }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class DiagnosisTest {
     private static final String REST =
-            " with the folders that they last voted with; if those are lost, stop all members, keep their folders, and run earshot log recover on the one for which earshot log check shows the highest slot";
+            " with the latest folders; if those are lost, stop all members, keep their folders, and run earshot log recover on the one for which earshot log check shows the highest slot";
 
     private static Position.Member voter(String name, boolean reachable, boolean seated) {
         return new Position.Member(new Seat(name, name + ":1", 1, Seat.Role.VOTER), reachable, 0, seated);

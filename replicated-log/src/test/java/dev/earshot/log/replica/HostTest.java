@@ -15,6 +15,7 @@ import dev.earshot.log.message.Packet;
 import dev.earshot.log.ports.Application;
 import dev.earshot.log.ports.Ports;
 import dev.earshot.log.ports.Settings;
+import dev.earshot.log.repair.Lineage;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.log.store.DiskStore;
 import dev.earshot.log.store.Entry;
@@ -249,6 +250,7 @@ class HostTest {
         isRepairing = true;
         Host damaged = host(open.get());
         damaged.open("a", new Stateless());
+        now += SETTINGS.timeout();
 
         for (Message message : List.of(
                 new Message.Genesis(GENESIS),
@@ -265,6 +267,20 @@ class HostTest {
 
         assertThat(sent(Message.Blank.class)).isEmpty();
         assertThat(sent(Message.Probed.class)).containsExactly(new Message.Probed(2, 5, 0));
+    }
+
+    @Test
+    void a_blank_member_joins_a_recovered_group_although_an_old_member_speaks_first_and_is_further() {
+        Message status = new Message.Status(true, false);
+        receive("p0", 100, status);
+        host.receive(
+                "p1",
+                new Frame(DISK, 1, true, List.of(new Packet("a", Lineage.after(1, 5), 9, 9, 9, 0, List.of(status)))));
+        host.step();
+
+        assertThat(sent)
+                .contains(new Sent("p1", new Message.Fetch()))
+                .doesNotContain(new Sent("p0", new Message.Fetch()));
     }
 
     private static Message snapshot(long slot) throws IOException {
