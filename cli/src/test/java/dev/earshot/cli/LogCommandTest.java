@@ -133,7 +133,7 @@ class LogCommandTest {
                 "group.conf is no backup of a log; name a file that earshot log backup has written");
         assertThat(log("recover group.conf p0").out()).contains("may be missing", "p0-log.old-1");
         Files.move(folder.resolve("journal"), folder.resolve("aside"));
-        assertThat(log("restore group.conf saved --format json").out()).contains("\"log-restore\"", "now start p0");
+        assertThat(log("restore group.conf saved --format json").out()).contains("\"log-restore\"", "then start p0");
         assertThat(log("check journal/p0-log").out()).contains("log kv: complete up to slot");
     }
 

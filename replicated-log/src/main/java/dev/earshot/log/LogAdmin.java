@@ -235,10 +235,11 @@ public final class LogAdmin {
     private Report report(Refounding logs, String member, String where) {
         List<String> lines = new ArrayList<>(logs.lines());
         lines.add(where);
-        lines.add("now start " + member
-                + (addresses.size() == 1
-                        ? ""
-                        : ", and then the others with new folders; rename their old ones, and keep them"));
+        lines.add(
+                addresses.size() == 1
+                        ? "now start " + member
+                        : "rename the old folders of the others, and keep them; then start " + member
+                                + ", and then the others");
         return new Report(logs.slots(), lines, true);
     }
 
