@@ -47,7 +47,7 @@ public interface Progress {
 
     /**
      * The stated invariants do not suffice, and the search for others begins. If it finds some, all obligations are
-     * decided and reported again.
+     * decided and reported again. The searches for runs go on meanwhile.
      */
     default void inferring() {}
 

@@ -10,6 +10,7 @@ import dev.earshot.verifier.inference.search.Search;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
+import dev.earshot.verifier.runs.RunSearches;
 import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.Prover;
@@ -38,7 +39,11 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
      * @param open the goal that the search could not close
      */
     record Result<P extends RoundProcess<?, ?>>(
-            Context<P> context, Map<Obligation, Decision> decided, Optional<Search.Open> open, List<String> notes) {}
+            Context<P> context, Map<Obligation, Decision> decided, Optional<Search.Open> open, List<String> notes) {
+        boolean isAllProved() {
+            return Verification.areProved(decided);
+        }
+    }
 
     private final Context<P> stated;
     private final Map<Obligation, Decision> before;
@@ -55,25 +60,52 @@ final class Strengthening<P extends RoundProcess<?, ?>> {
                         && each.getValue().outcome().orElse(null) instanceof Outcome.Refuted);
     }
 
-    /** Searches, and proves what is found. */
-    Result<P> searched() {
-        stated.progress.inferring();
+    /** Searches invariants beside the last runs, and proves them. Empty if a run breaks a claim. */
+    Optional<Result<P>> searchedBeside(RunSearches<P> runs) {
         Prover prover = stated.scheduler.prover(stated.options.proving());
-        double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
+        LastSearches last = new LastSearches(runs, prover::cancel);
+        if (stated.options.threads() > 1) {
+            last.start();
+        } else if (!last.findNothing()) {
+            return Optional.empty();
+        }
         Search.Found found;
         try {
-            found = DeepStack.call(() -> Search.run(
-                    stated.protocol,
-                    stated.instances::among,
-                    new Session(stated.system, prover, stated.session.groups()),
-                    prover,
-                    authored(),
-                    (long) (share * Search.EFFORT),
-                    stated.progress::at));
+            found = searched(prover);
         } catch (RuntimeException e) {
             // the verdicts from the stated invariants do not depend on the search
-            return unchanged("the search for invariants failed; please report it with the algorithm: " + e);
+            return last.findNothing()
+                    ? Optional.of(
+                            unchanged("the search for invariants failed; please report it with the algorithm: " + e))
+                    : Optional.empty();
         }
+        boolean closesAll = before.entrySet().stream()
+                .allMatch(each -> each.getValue().isProved()
+                        || found.closed().contains(each.getKey().name()));
+        if (!closesAll) {
+            return last.findNothing() ? Optional.of(proved(found)) : Optional.empty();
+        }
+        Result<P> result = last.suspendedFor(() -> proved(found), Result::isAllProved);
+        // a run beside a proof is kept, to be reported as a disagreement
+        return last.findNothing() || result.isAllProved() ? Optional.of(result) : Optional.empty();
+    }
+
+    private Search.Found searched(Prover prover) {
+        if (!stated.scheduler.isCancelled()) {
+            stated.progress.inferring();
+        }
+        double share = (double) stated.options.runningInAll() / Options.usual().runningInAll();
+        return DeepStack.call(() -> Search.run(
+                stated.protocol,
+                stated.instances::among,
+                new Session(stated.system, prover, stated.session.groups()),
+                prover,
+                authored(),
+                (long) (share * Search.EFFORT),
+                stated.progress::at));
+    }
+
+    private Result<P> proved(Search.Found found) {
         List<String> notes = switch (found.ending()) {
             case PROVED, CANCELLED -> List.of();
             case STUCK ->

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * <pre>
  * proofs, small groups ──┬─ all proved ───────────────────────────────────→ branches, runs, exploration ─→ verdicts
- * first exploration ─────┴─ else: runs against claims → proofs that are left → more runs → inference ────↗
+ * first exploration ─────┴─ else: runs against claims → proofs that are left → more runs, inference ─────↗
  * </pre>
  *
  * @param <P> the processes
@@ -61,11 +61,13 @@ final class Verification<P extends RoundProcess<?, ?>> {
                 && !context.options.quick()
                 && strengthening.mayHelp();
         boolean areTrue = !infers && runs.isUndecided() && adviseEarly(decided);
-        if (!areTrue) {
-            runs.last();
-        }
-        if (infers && runs.isUndecided() && !context.scheduler.isCancelled()) {
-            return inferred(strengthening.searched(), runs);
+        if (infers && runs.isUndecided()) {
+            Optional<Strengthening.Result<P>> result = strengthening.searchedBeside(runs);
+            if (result.isPresent()) {
+                return inferred(result.get(), runs);
+            }
+        } else if (!areTrue) {
+            runs.last(() -> false);
         }
         return new SideTasks<>(context, decided, runs.broken().isEmpty() && areProved(decided))
                 .verdicts(
@@ -79,8 +81,8 @@ final class Verification<P extends RoundProcess<?, ?>> {
     private Verdicts inferred(Strengthening.Result<P> result, RunSearches<P> runs) {
         Context<P> stronger = result.context();
         translation.start(stronger.system, stronger.obligations);
-        boolean isAllProved = areProved(result.decided());
-        if (isAllProved) {
+        boolean isAllProved = result.isAllProved();
+        if (isAllProved && runs.broken().isEmpty()) {
             context.storedLemmas().keep(stronger.lemmas);
         }
         UnaryOperator<List<ClaimReport>> advising = claims -> {

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -70,7 +71,16 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
 
     @Override
     public Coverage search(Query query, BiConsumer<String, Trace> found) {
-        Sweep sweep = new Sweep(query, found);
+        return search(query, found, () -> false);
+    }
+
+    /** The same engine, which asks before each size whether to stop. */
+    Engine until(BooleanSupplier needless) {
+        return (query, found) -> search(query, found, needless);
+    }
+
+    private Coverage search(Query query, BiConsumer<String, Trace> found, BooleanSupplier needless) {
+        Sweep sweep = new Sweep(query, found, needless);
         switch (query.goal()) {
             case BREAK -> sweep.breaking();
             case THROW -> {
@@ -112,13 +122,15 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
     private final class Sweep {
         private final Query query;
         private final BiConsumer<String, Trace> told;
+        private final BooleanSupplier needless;
         private final Set<String> open;
         private final List<String> limits = new ArrayList<>();
         private OptionalInt cutAt = OptionalInt.empty();
         private long spent;
 
-        Sweep(Query query, BiConsumer<String, Trace> told) {
+        Sweep(Query query, BiConsumer<String, Trace> told, BooleanSupplier needless) {
             this.query = query;
+            this.needless = needless;
             this.told = told;
             this.open = new HashSet<>(query.claims());
         }
@@ -161,6 +173,9 @@ final class BoundedModelChecking<P extends RoundProcess<?, ?>> implements Engine
             long before = spent;
             for (int n = bounds.fewest(); n <= bounds.most(); n++) {
                 for (int rounds = bounds.shortest(); rounds <= bounds.longest() && !open.isEmpty(); rounds++) {
+                    if (needless.getAsBoolean()) {
+                        return;
+                    }
                     if (spent - before > query.budget().given(findings)) {
                         cutAt = OptionalInt.of(n);
                         limits.add("the solver's search for a run " + what + " reached its budget at n=" + n + " and "

@@ -124,9 +124,13 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
         return doubts.isInDoubt() && !findings.isRefuted();
     }
 
-    /** The costly searches for the open claims, and for smaller runs. */
-    public void last() {
-        run(Stage.LAST, () -> false);
+    /**
+     * The costly searches for the open claims, and for smaller runs.
+     *
+     * @param needless asked between their steps whether to stop
+     */
+    public void last(BooleanSupplier needless) {
+        run(Stage.LAST, needless);
     }
 
     /**
@@ -160,7 +164,7 @@ public final class RunSearches<P extends RoundProcess<?, ?>> {
             if (row.stage() == stage && !needless.getAsBoolean()) {
                 Engine engine = switch (row.engine()) {
                     case EXPLICIT -> explicit;
-                    case BOUNDED -> bounded;
+                    case BOUNDED -> bounded.until(needless);
                     case SAMPLING -> new Sampling(protocol, () -> cancelled.getAsBoolean() || needless.getAsBoolean());
                 };
                 row.queries()

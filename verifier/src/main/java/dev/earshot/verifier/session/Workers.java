@@ -62,7 +62,8 @@ public final class Workers implements AutoCloseable {
     }
 
     /** A solver that hangs can be abandoned. */
-    static Thread daemon(Runnable task) {
+    /** A thread that has not started, and does not keep the JVM alive. */
+    public static Thread daemon(Runnable task) {
         Thread thread = new Thread(task, "earshot-verifier");
         thread.setDaemon(true);
         return thread;
