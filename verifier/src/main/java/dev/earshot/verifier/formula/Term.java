@@ -33,6 +33,11 @@ public abstract sealed class Term permits Literal, Var, Apply, Bind {
         return sort;
     }
 
+    /** The operands if it applies the operator, and otherwise the term alone. */
+    public final List<Term> operands(Operator operator) {
+        return this instanceof Apply apply && apply.is(operator) ? apply.arguments() : List.of(this);
+    }
+
     static int spread(int hash, List<? extends Term> parts) {
         int spread = hash;
         for (int i = 0; i < parts.size(); i++) {

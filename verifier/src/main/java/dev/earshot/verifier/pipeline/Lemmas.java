@@ -35,19 +35,19 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
 
     /** What the search adds to the system. */
     static Lemmas of(Search.Found found, TransitionSystem system) {
-        TransitionSystem stronger = found.addedTo(system);
-        List<Invariant> invariants = stronger.presence().stream()
-                .skip(system.presence().size())
+        List<Invariant> invariants = found.invariants().stream()
+                .map(Search.Invariant::claim)
                 .map(it -> new Invariant(it.name(), it.kind() == StatedClaim.Kind.INVARIANT_SINCE_START, stored(it)))
                 .toList();
         List<Step> steps = new ArrayList<>();
         for (int t = 0; t < system.terminations().size(); t++) {
-            List<GoodRounds.Link> stated = system.terminations().get(t).links();
-            for (int link = 0; link < stated.size() - 1; link++) {
-                StatedClaim reached =
-                        stronger.terminations().get(t).links().get(link).reached();
-                if (!reached.equals(stated.get(link).reached())) {
-                    steps.add(new Step(t, link, stored(reached)));
+            GoodRounds chain = system.terminations().get(t);
+            for (Search.Step step : found.steps()) {
+                if (step.termination().equals(chain.name())
+                        && step.link() < chain.links().size() - 1) {
+                    int round =
+                            chain.links().get(step.link()).reached().at().get(0).round();
+                    steps.add(new Step(t, step.link(), Map.of(round, StoredTerm.of(step.formula()))));
                 }
             }
         }

@@ -226,7 +226,7 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
     private @Nullable Restated pinned(Var variable) {
         List<Var> others =
                 variables.stream().filter(each -> !each.equals(variable)).toList();
-        for (Term conjunct : Subterms.operands(Operator.AND, member)) {
+        for (Term conjunct : member.operands(Operator.AND)) {
             Term value = Subterms.solve(conjunct, variable, Set.of(variable));
             Term possible = Literal.TRUE;
             Term index =
@@ -247,7 +247,7 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
     }
 
     private @Nullable Restated byHolders(Var variable) {
-        for (Term conjunct : Subterms.operands(Operator.AND, member)) {
+        for (Term conjunct : member.operands(Operator.AND)) {
             if (conjunct instanceof Bind bind
                     && bind.is(Binder.EXISTS)
                     && bind.free().contains(variable)) {
@@ -268,7 +268,7 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
     }
 
     private Domain replacing(Term conjunct, Term by) {
-        return with(Terms.and(Subterms.operands(Operator.AND, member).stream()
+        return with(Terms.and(member.operands(Operator.AND).stream()
                 .map(each -> each.equals(conjunct) ? by : each)
                 .toList()));
     }
@@ -292,7 +292,7 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
     }
 
     private List<Domain> alternatives() {
-        for (Term conjunct : Subterms.operands(Operator.AND, member)) {
+        for (Term conjunct : member.operands(Operator.AND)) {
             if (variables.stream()
                     .anyMatch(each -> each.sort() != Sort.PID && conjunct.free().contains(each))) {
                 List<Term> cases = cases(conjunct);
@@ -315,7 +315,7 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
                 ? List.of(
                         Terms.and(choice.argument(0), choice.argument(1)),
                         Terms.and(Terms.not(choice.argument(0)), choice.argument(2)))
-                : Subterms.operands(Operator.OR, formula);
+                : formula.operands(Operator.OR);
     }
 
     /** What holds of an element: it is a member, and a witness for those binders in the terms whose body it satisfies. */

@@ -43,7 +43,7 @@ record Election(Domain voters, Term value, Term tally, Picks.Operators operators
 
     /** The election whose voters the domain filters by their tallies. */
     static Optional<Election> behind(Domain domain, Picks.Operators operators) {
-        List<Term> conjuncts = Subterms.operands(Operator.AND, domain.member());
+        List<Term> conjuncts = domain.member().operands(Operator.AND);
         return Subterms.find(domain.member(), part -> part instanceof Bind && domain.varies(part)).stream()
                 .flatMap(tally -> withTally(
                         domain.with(Terms.and(conjuncts.stream()
@@ -92,9 +92,8 @@ record Election(Domain voters, Term value, Term tally, Picks.Operators operators
     /** Whether a domain that needs a majority has a member. */
     Term isWon(Domain domain) {
         Term member = Subterms.replace(domain.member(), tally, highest());
-        Term condition = Terms.and(Subterms.operands(Operator.AND, member).stream()
-                .filter(each ->
-                        !Subterms.operands(Operator.AND, voters.member()).contains(each))
+        Term condition = Terms.and(member.operands(Operator.AND).stream()
+                .filter(each -> !voters.member().operands(Operator.AND).contains(each))
                 .toList());
         return domain.varies(condition) ? domain.exists() : Terms.and(voters.exists(), condition);
     }

@@ -97,8 +97,8 @@ public final class Picks {
     /** Replaces the parts of the term on which an equation makes all elements agree. */
     private static Term determined(Domain domain, Term term) {
         Term result = term;
-        for (Term conjunct : Subterms.operands(Operator.AND, domain.member())) {
-            for (Term side : Subterms.operands(Operator.EQ, conjunct)) {
+        for (Term conjunct : domain.member().operands(Operator.AND)) {
+            for (Term side : conjunct.operands(Operator.EQ)) {
                 Term value = domain.varies(side) ? Subterms.solve(conjunct, side, domain.variables()) : null;
                 result = value == null ? result : Subterms.replace(result, side, value);
             }

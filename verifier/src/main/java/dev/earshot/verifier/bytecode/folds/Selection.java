@@ -137,7 +137,7 @@ record Selection(Term eligible, Map<Recurrence, Term> alone, Ranking preference)
             List<Term> sides = ((Apply) atom).arguments();
             sides.stream().filter(isOwn).forEach(keys::add);
             if (sides.get(0).sort() == Sort.INT && sides.stream().noneMatch(isOwn)) {
-                keys.add(Terms.add(Subterms.operands(Operator.ADD, Terms.sub(sides.get(1), sides.get(0))).stream()
+                keys.add(Terms.add(Terms.sub(sides.get(1), sides.get(0)).operands(Operator.ADD).stream()
                         .filter(isOwn)
                         .toArray(Term[]::new)));
             }

@@ -65,11 +65,6 @@ public final class Subterms {
         return result;
     }
 
-    /** The operands if the term applies the operator, else the term alone. */
-    public static List<Term> operands(Operator operator, Term term) {
-        return term instanceof Apply apply && apply.is(operator) ? apply.arguments() : List.of(term);
-    }
-
     /** The parts that pass the test and use no variable that is bound around them, outermost first. */
     static List<Term> find(Term term, Predicate<Term> test) {
         List<Term> found = new ArrayList<>();

@@ -166,9 +166,9 @@ public final class Validity {
 
     /** An atom without a condition in it; a conjunct if possible, since one of its cases ends at once. */
     private Term next(Term formula) {
-        List<Term> conjuncts = Subterms.operands(Operator.AND, formula);
+        List<Term> conjuncts = formula.operands(Operator.AND);
         for (Term conjunct : conjuncts) {
-            Term atom = Subterms.operands(Operator.NOT, conjunct).get(0);
+            Term atom = conjunct.operands(Operator.NOT).get(0);
             if (Subterms.isAtom(atom) && innermost(atom).equals(atom)) {
                 return atom;
             }

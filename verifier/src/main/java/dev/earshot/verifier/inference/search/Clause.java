@@ -61,11 +61,6 @@ final class Clause {
         Arrays.sort(this.literals);
     }
 
-    /** The operands of a conjunction or disjunction; any other term is its only one. */
-    static List<Term> operands(Term term, Operator operator) {
-        return term instanceof Apply apply && apply.is(operator) ? apply.arguments() : List.of(term);
-    }
-
     /** The processes q of which it is false, as bits. */
     int violators(View view) {
         int left = view.everyone();
@@ -110,7 +105,8 @@ final class Clause {
         Arrays.stream(literals)
                 .mapToObj(grammar.literals::get)
                 .sorted(Comparator.comparing(literal -> !literal.ifAbsent() ? 2 : literal.isNegated() ? 0 : 1))
-                .forEach(literal -> disjuncts.addAll(operands(unless(disjuncts, literal.term()), Operator.OR)));
+                .forEach(literal ->
+                        disjuncts.addAll(unless(disjuncts, literal.term()).operands(Operator.OR)));
         if (quorum != null) {
             IntFunction<Term> ofR = i -> i < 0
                     ? Literal.FALSE
@@ -118,7 +114,7 @@ final class Clause {
             Term body = Terms.or(
                     ofR.apply(quorum.either()), Terms.and(ofR.apply(quorum.first()), ofR.apply(quorum.second())));
             for (int literal : List.of(quorum.either(), quorum.first(), quorum.second())) {
-                for (Term absent : operands(ofR.apply(literal), Operator.OR)) {
+                for (Term absent : ofR.apply(literal).operands(Operator.OR)) {
                     if (absent.free().equals(Set.of(Grammar.P))
                             && unless(List.of(Terms.not(absent)), unless(disjuncts, body))
                                     .equals(Literal.TRUE)) {

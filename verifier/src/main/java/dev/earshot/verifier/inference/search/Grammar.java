@@ -189,9 +189,8 @@ final class Grammar {
         if (!numbers.containsKey(plain)) {
             Atom atom = new Atom(
                     isOrder, feature(left), feature(right), feature(parts.guard(left)), feature(parts.guard(right)));
-            Term absent = Terms.or(Clause.operands(guard, Operator.AND).stream()
-                    .map(Terms::not)
-                    .toList());
+            Term absent = Terms.or(
+                    guard.operands(Operator.AND).stream().map(Terms::not).toList());
             firstOfAtom.set(literals.size());
             for (boolean ifAbsent : List.of(true, false)) {
                 for (boolean isNegated : List.of(false, true)) {

@@ -313,7 +313,7 @@ final class JavaText {
     }
 
     private Optional<Text> subset(Bind bind) {
-        List<Term> sides = Clause.operands(bind.body(), Operator.OR);
+        List<Term> sides = bind.body().operands(Operator.OR);
         if (!bind.is(Binder.FOR_ALL) || sides.size() != 2) {
             return Optional.empty();
         }

@@ -39,7 +39,7 @@ final class Names {
     private Names() {}
 
     static String of(Term clause, StateParts parts) {
-        List<Term> cases = new ArrayList<>(Clause.operands(clause, Operator.OR));
+        List<Term> cases = new ArrayList<>(clause.operands(Operator.OR));
         List<Var> scope = new ArrayList<>();
         if (cases.get(cases.size() - 1) instanceof Bind all
                 && all.is(Binder.FOR_ALL)
@@ -48,9 +48,9 @@ final class Names {
             scope.addAll(all.variables());
         }
         Term body = Terms.or(cases);
-        List<Term> disjuncts = new ArrayList<>(Clause.operands(body, Operator.OR));
+        List<Term> disjuncts = new ArrayList<>(body.operands(Operator.OR));
         // that a part exists goes without saying where it is read
-        Clause.operands(parts.guard(body), Operator.AND).forEach(guard -> disjuncts.remove(Terms.not(guard)));
+        parts.guard(body).operands(Operator.AND).forEach(guard -> disjuncts.remove(Terms.not(guard)));
         Term conclusion = disjuncts.stream()
                 .reduce((one, other) -> rank(one) > rank(other) ? one : other)
                 .orElse(body);
@@ -85,9 +85,9 @@ final class Names {
                 .map(bind -> {
                     List<Var> inner = Stream.concat(scope.stream(), bind.variables().stream())
                             .toList();
-                    List<Term> guards = Clause.operands(parts.guard(bind.body()), Operator.AND);
+                    List<Term> guards = parts.guard(bind.body()).operands(Operator.AND);
                     String member = text(
-                                    Terms.and(Clause.operands(bind.body(), Operator.AND).stream()
+                                    Terms.and(bind.body().operands(Operator.AND).stream()
                                             .filter(it -> !guards.contains(it))
                                             .toList()),
                                     parts,

@@ -13,7 +13,6 @@ import dev.earshot.verifier.session.Session;
 import dev.earshot.verifier.session.Workers;
 import dev.earshot.verifier.smt.Prover;
 import dev.earshot.verifier.transition.DeepStack;
-import dev.earshot.verifier.transition.GoodRounds;
 import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import dev.earshot.verifier.transition.Vocabulary.FoundNames;
@@ -97,40 +96,6 @@ public final class Search {
                             invariants.stream().map(Invariant::statement),
                             steps.stream().map(Step::comment))
                     .toList();
-        }
-
-        /** The system with the invariants, as ones that the author did not state, and with the steps. */
-        public TransitionSystem addedTo(TransitionSystem system) {
-            return new TransitionSystem(
-                            system.name(),
-                            system.variables(),
-                            system.parameters(),
-                            system.constraints(),
-                            system.initial(),
-                            system.rounds(),
-                            system.presence(),
-                            system.assumptions(),
-                            system.enforced(),
-                            system.claims(),
-                            system.terminations().stream().map(this::filled).toList())
-                    .withFound(invariants.stream().map(Invariant::claim).toList());
-        }
-
-        private GoodRounds filled(GoodRounds chain) {
-            List<GoodRounds.Link> links = new ArrayList<>(chain.links());
-            for (Step step : steps) {
-                if (step.termination().equals(chain.name())) {
-                    GoodRounds.Link link = links.get(step.link());
-                    StatedClaim blank = link.reached();
-                    StatedClaim.At at = new StatedClaim.At(blank.at().get(0).round(), step.formula(), List.of());
-                    links.set(
-                            step.link(),
-                            new GoodRounds.Link(
-                                    link.conditions(),
-                                    new StatedClaim(blank.kind(), blank.name(), blank.where(), List.of(at))));
-                }
-            }
-            return new GoodRounds(chain.name(), chain.where(), chain.start(), links);
         }
     }
 

@@ -132,7 +132,7 @@ public final class StateParts {
             apply.arguments().forEach(argument -> guards.add(guard(argument)));
             of(term).ifPresent(part -> guards.add(part.guardAt(apply.arguments())));
         } else if (term instanceof Bind bind) {
-            Clause.operands(guard(bind.body()), Operator.AND).stream()
+            guard(bind.body()).operands(Operator.AND).stream()
                     .filter(each -> term.free().containsAll(each.free()))
                     .forEach(guards::add);
         }

@@ -61,7 +61,7 @@ final class Counting {
     List<List<Term>> exceptions(Term comparison, List<Term> named, int wanted, List<Fact> known) {
         List<List<Term>> exceptions = new ArrayList<>();
         for (Term slack : slacks(comparison)) {
-            long constant = Subterms.operands(Operator.ADD, slack).stream()
+            long constant = slack.operands(Operator.ADD).stream()
                     .mapToLong(it -> it instanceof Literal literal ? literal.value() : 0)
                     .sum();
             if (constant < -MOST_POINTS || constant > MOST_POINTS) {

@@ -118,8 +118,8 @@ public final class Deriver {
     }
 
     private static List<Term> literals(Term clause) {
-        return Subterms.operands(Operator.OR, clause).stream()
-                .flatMap(disjunct -> Subterms.operands(Operator.AND, disjunct).stream())
+        return clause.operands(Operator.OR).stream()
+                .flatMap(disjunct -> disjunct.operands(Operator.AND).stream())
                 .toList();
     }
 
@@ -151,7 +151,7 @@ public final class Deriver {
     }
 
     private void choose(Term clause, List<Apply> heads) {
-        Term said = or(Subterms.operands(Operator.OR, clause).stream()
+        Term said = or(clause.operands(Operator.OR).stream()
                 .filter(disjunct -> Rewriting.contains(disjunct, heads::contains))
                 .toList());
         List<Var> variables = heads.stream().map(it -> Var.fresh("w", Sort.PID)).toList();

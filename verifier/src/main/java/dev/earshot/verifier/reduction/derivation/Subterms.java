@@ -2,7 +2,6 @@ package dev.earshot.verifier.reduction.derivation;
 
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import java.util.LinkedHashSet;
@@ -26,11 +25,6 @@ final class Subterms {
                 .map(it -> it.argument(0))
                 .distinct()
                 .toList();
-    }
-
-    /** The operands, if the term has this operator; otherwise the term itself. */
-    static List<Term> operands(Operator operator, Term term) {
-        return term instanceof Apply apply && apply.is(operator) ? apply.arguments() : List.of(term);
     }
 
     private static void collect(Term term, Set<Term> parts) {
