@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A worker's process. It starts with the first call, and again after whatever ended it. */
@@ -46,6 +47,11 @@ final class Child implements AutoCloseable {
 
     /** @throws Failure with a message for the user */
     Done call(Call call) {
+        return call(call, text -> {});
+    }
+
+    /** The same, and passes on what the worker says that it is doing. */
+    Done call(Call call, Consumer<String> activity) {
         synchronized (calling) {
             Running worker = started();
             CompletableFuture<Boolean> late = new CompletableFuture<Boolean>()
@@ -55,10 +61,14 @@ final class Child implements AutoCloseable {
             try {
                 worker.wire().send(call);
                 Wire.Message message = worker.wire().receive();
-                for (;
-                        message instanceof Wire.Step begun;
-                        message = worker.wire().receive()) {
-                    step = begun.index();
+                for (; ; message = worker.wire().receive()) {
+                    if (message instanceof Wire.Step begun) {
+                        step = begun.index();
+                    } else if (message instanceof Wire.Activity now) {
+                        activity.accept(now.text());
+                    } else {
+                        break;
+                    }
                 }
                 if (message instanceof Done done) {
                     return done;

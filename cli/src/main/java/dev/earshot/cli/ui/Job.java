@@ -23,6 +23,7 @@ final class Job {
     private int id;
     private boolean running;
     private String subject = "";
+    private String activity = "";
     private Done outcome = failed("");
 
     /** @param changed is told whenever the status is another one */
@@ -46,8 +47,9 @@ final class Job {
         child = worker;
         subject = about;
         running = true;
+        activity = "";
         int mine = ++id;
-        Thread thread = new Thread(() -> finish(mine, answer(worker, call)), "earshot-ui-job");
+        Thread thread = new Thread(() -> finish(mine, answer(mine, worker, call)), "earshot-ui-job");
         thread.setDaemon(true);
         thread.start();
         changed.run();
@@ -76,9 +78,16 @@ final class Job {
         aside.clear();
     }
 
-    private static Done answer(Child worker, Call call) {
+    private synchronized void report(int of, String text) {
+        if (of == id && running) {
+            activity = text;
+            changed.run();
+        }
+    }
+
+    private Done answer(int of, Child worker, Call call) {
         try {
-            return worker.call(call);
+            return worker.call(call, text -> report(of, text));
         } catch (Child.Failure e) {
             return failed(String.valueOf(e.getMessage()));
         }
@@ -125,6 +134,7 @@ final class Job {
         return Json.of("id", id)
                 .and("subject", subject)
                 .and("running", running)
+                .and("activity", running ? activity : "")
                 .andText("outcome", running ? "{}" : outcome.text());
     }
 

@@ -80,13 +80,13 @@ function verdict(job, claim) {
 }
 
 export function verdicts() {
-  const { id, running, subject, outcome } = state.verification;
+  const { id, running, activity, subject, outcome } = state.verification;
   const isOurs = subject === state.branches.find((branch) => branch.id === state.branch).protocol;
   const all = (isOurs && outcome.claims) || [];
   const held = all.filter((claim) => claim.holds);
   const list = (some) => ul({ class: 'rows' }, some.map((claim) => verdict(id, claim)));
   return panel('verdicts', 'Verdicts of verify',
-    p({ role: 'status', class: 'muted' }, isOurs && (running ? 'verifying…' : outcome.error)),
+    p({ role: 'status', class: 'muted' }, isOurs && (running ? `verifying… ${activity}` : outcome.error)),
     isOurs && outcome.refusals?.map((refusal) => pre({ class: 'bad' }, refusal)),
     list(all.filter((claim) => !claim.holds)),
     held.length > 0 && details(

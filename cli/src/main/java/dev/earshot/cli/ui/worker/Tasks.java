@@ -9,6 +9,7 @@ import dev.earshot.specs.diagram.RunView;
 import dev.earshot.specs.lockstep.Protocol;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +26,12 @@ final class Tasks {
     private final List<Loaded> recent = new ArrayList<>();
     private @Nullable ClassPath classes;
 
-    Tasks(Console console, String classPath, IntConsumer progress) {
+    Tasks(Console console, String classPath, IntConsumer progress, Consumer<String> activity) {
         this.console = console;
         this.classPath = classPath;
         this.progress = progress;
         this.conjuncts = new Conjuncts(console.directory());
-        this.verdicts = new Verdicts(console);
+        this.verdicts = new Verdicts(console, activity);
     }
 
     Done answer(Call call) {

@@ -19,6 +19,7 @@ import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Verifies an algorithm as {@code earshot verify} does, with the same caches. */
@@ -26,11 +27,31 @@ final class Verdicts {
     private static final int CASES = 2000;
 
     private final Console console;
+    private final Consumer<String> activity;
     /** Kept from one verification to the next, as it remembers what it has read. */
     private @Nullable ProofStore store;
 
-    Verdicts(Console console) {
+    Verdicts(Console console, Consumer<String> activity) {
         this.console = console;
+        this.activity = activity;
+    }
+
+    /** Reports the progress of inference, which is the long part. */
+    private final class InferenceProgress implements Progress {
+        private volatile boolean hasBegun;
+
+        @Override
+        public void inferring() {
+            hasBegun = true;
+            activity.accept("inferring invariants");
+        }
+
+        @Override
+        public void at(int done, int total, String task) {
+            if (hasBegun) {
+                activity.accept(done + " of " + total + ": finished " + task);
+            }
+        }
     }
 
     /** The field {@code run} of a claim is the place of its run among the drafts. */
@@ -42,7 +63,7 @@ final class Verdicts {
         }
         Report report = new Verifier(
                         Options.seeded(0).validating(CASES),
-                        Progress.none(),
+                        new InferenceProgress(),
                         SourceFolders.reader(console.directory()),
                         store)
                 .inferring(Boolean.parseBoolean(form.text("infer")))

@@ -49,6 +49,9 @@ public final class Wire {
     /** The worker begins to compute the state after so many rounds of the run. */
     public record Step(int index) implements Message {}
 
+    /** What a long task is doing now, for the page. */
+    public record Activity(String text) implements Message {}
+
     /** The answer: a text, which for most tasks is JSON, and the runs that were made. */
     public record Done(String text, List<Draft> drafts) implements Message {}
 

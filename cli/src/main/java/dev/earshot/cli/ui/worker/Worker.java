@@ -44,7 +44,8 @@ public final class Worker {
     private byte[] reserve = new byte[1 << 20];
 
     private Worker(Console console, String classPath) {
-        this.tasks = new Tasks(console, classPath, index -> send(new Wire.Step(index)));
+        this.tasks = new Tasks(
+                console, classPath, index -> send(new Wire.Step(index)), text -> send(new Wire.Activity(text)));
     }
 
     /** The command that starts a worker for these classes; the server's own options override those given. */

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** What an edit leaves as it is. */
 class EditsTest {
-    private final Tasks tasks = new Tasks(Console.ofProcess(Map.of()), "", step -> {});
+    private final Tasks tasks = new Tasks(Console.ofProcess(Map.of()), "", step -> {}, activity -> {});
 
     private Draft edited(String created, String... edits) {
         Draft draft = tasks.answer(new Call(Task.CREATE, Form.parse(created), List.of()))

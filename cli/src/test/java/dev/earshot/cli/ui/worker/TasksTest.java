@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** What a worker answers, without its process. */
 class TasksTest {
-    private final Tasks tasks = new Tasks(Console.ofProcess(Map.of()), "", step -> {});
+    private final Tasks tasks = new Tasks(Console.ofProcess(Map.of()), "", step -> {}, activity -> {});
     private Draft draft;
 
     private Done call(Task task, Form form, Draft... drafts) {
@@ -148,7 +148,7 @@ class TasksTest {
         edit("add&count=2", "lie&at=1&from=1&to=0&value=9", "lie&at=2&from=2&to=0&value=8");
         List<Integer> begun = new ArrayList<>();
 
-        Done saved = new Tasks(Console.ofProcess(Map.of()), "", begun::add)
+        Done saved = new Tasks(Console.ofProcess(Map.of()), "", begun::add, activity -> {})
                 .answer(new Call(Task.EXPORT, Form.parse("format=itf&faulty=2"), List.of(draft)));
 
         assertThat(begun).containsExactly(0, 1);
