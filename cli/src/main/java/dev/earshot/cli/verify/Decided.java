@@ -39,6 +39,8 @@ public final class Decided implements AutoCloseable {
 
     private final List<ClaimReport> advised = new ArrayList<>();
     private Optional<Map.Entry<String, Trace>> refutation = Optional.empty();
+    private Optional<ObligationReport> notInductive = Optional.empty();
+    private boolean isInferring;
     private String protocol = "";
     private IOException failure;
     private boolean isInterrupted;
@@ -64,12 +66,19 @@ public final class Decided implements AutoCloseable {
         protocol = next.name();
         lines.clear();
         advised.clear();
+        notInductive = Optional.empty();
+        isInferring = false;
         refutation = Optional.empty();
     }
 
     /** Keeps the run that breaks a claim. */
     synchronized void refuted(String claim, Trace run) {
         refutation = Optional.of(Map.entry(claim, run));
+    }
+
+    /** The search for invariants has begun; the advice on claims waits for its end. */
+    synchronized void inferring() {
+        isInferring = true;
     }
 
     /** Keeps the advice on an open claim. */
@@ -82,6 +91,9 @@ public final class Decided implements AutoCloseable {
         if (isInterrupted) {
             // what is cancelled comes back as unknown, and was not decided
             return;
+        }
+        if (!isInferring && notInductive.isEmpty() && decided.verdict() instanceof Verdict.NotInductive) {
+            notInductive = Optional.of(decided);
         }
         lines.put(
                 decided.name(),
@@ -115,8 +127,19 @@ public final class Decided implements AutoCloseable {
         console.err()
                 .print(refutation
                         .map(it -> "REFUTED  " + protocol + "." + it.getKey() + "\n" + RunTable.of(it.getValue()))
-                        .orElseGet(() -> advised.stream().map(this::advice).collect(Collectors.joining())));
+                        .orElseGet(() -> isInferring
+                                ? adviceOnInference()
+                                : advised.stream().map(this::advice).collect(Collectors.joining())));
         console.err().flush();
+    }
+
+    private String adviceOnInference() {
+        return notInductive
+                        .map(it -> "without inference " + it.verdict().strength() + "   " + it.name() + "   "
+                                + it.where() + "\n" + RunTable.of(((Verdict.NotInductive) it.verdict()).step()))
+                        .orElse("")
+                + "  next: state the algorithm's main invariant, so that less has to be inferred;"
+                + " --no-infer explains each open claim\n";
     }
 
     private String advice(ClaimReport claim) {

@@ -68,6 +68,7 @@ final class VerifyProgress implements dev.earshot.verifier.Progress, AutoCloseab
 
     @Override
     public void inferring() {
+        decided.inferring();
         progress.say("so far   " + protocol.name()
                 + ": no run breaks a claim; inferring invariants (--no-infer skips this)");
     }

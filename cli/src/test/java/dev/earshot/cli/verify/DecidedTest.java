@@ -14,6 +14,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,13 +22,18 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class DecidedTest {
     private static String interrupted(Specification<OneThirdRule<Integer>> claims) {
+        return interrupted(claims, UnaryOperator.identity());
+    }
+
+    private static String interrupted(Specification<OneThirdRule<Integer>> claims, UnaryOperator<Verifier> setup) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream err = new PrintStream(bytes, true, UTF_8);
         Console console = new Console(Path.of(""), Path.of(""), err, err, false, false, false, () -> 0, new Folders());
         Protocol<OneThirdRule<Integer>> protocol = Protocol.of(OneThirdRule::new, claims);
         try (Decided decided = new Decided(console, null)) {
             try (VerifyProgress progress = new VerifyProgress(console, protocol, decided)) {
-                new Verifier(Options.usual().validating(10), progress, Reader.create()).verify(protocol);
+                setup.apply(new Verifier(Options.usual().validating(10), progress, Reader.create()))
+                        .verify(protocol);
             }
             bytes.reset();
             decided.tell();
@@ -39,6 +45,17 @@ class DecidedTest {
     void the_refuting_run_is_printed() {
         assertThat(interrupted(spec -> spec.property("claimed", g -> g.none(p -> p.decided()))))
                 .contains("REFUTED  OneThirdRule.claimed\n", "1 Vote", "decides");
+    }
+
+    @Test
+    void inference_leaves_a_counterexample_to_induction_and_a_next_step() {
+        assertThat(interrupted(
+                        spec -> spec.property("claimed", g -> g.round() > 0 || g.none(p -> p.decided())),
+                        verifier -> verifier.inferring(true)))
+                .contains(
+                        "without inference NOT INDUCTIVE n=1   at the start of Vote: claimed",
+                        "decides",
+                        "  next: state the algorithm's main invariant");
     }
 
     @Test
