@@ -176,7 +176,9 @@ class SecondSolverTest {
     void a_solver_that_calls_a_part_satisfiable_contradicts_the_proof() throws IOException {
         Ran ran = verifySmall(solver(FAKE.replace("ANSWER", "sat")));
 
-        assertThat(ran.out()).contains("  CONTRADICTED  ");
+        assertThat(ran.out())
+                .contains("  CONTRADICTED  ", "so none is relied on")
+                .doesNotContain("PROVED for all n");
         assertThat(ran.exit()).isEqualTo(4);
         try (Stream<Path> kept = Files.list(folder.resolve("target/earshot"))) {
             assertThat(kept.map(file -> file.getFileName().toString()))

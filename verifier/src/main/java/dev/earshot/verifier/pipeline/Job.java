@@ -143,7 +143,9 @@ final class Job<P extends RoundProcess<?, ?>> {
                 Accounting.claims(
                         protocol,
                         claims,
-                        scheduler.isCancelled() ? unchecked(verdicts.claims()) : verdicts.claims(),
+                        doubt(opinion)
+                                .map(why -> unproved(verdicts.claims(), why))
+                                .orElse(verdicts.claims()),
                         inferred(verdicts)),
                 ReportNotes.joined(List.of(
                         reading.notes(),
@@ -188,9 +190,16 @@ final class Job<P extends RoundProcess<?, ?>> {
                                 .invariants());
     }
 
-    /** A cancellation may have cut a cross-check short, and no claim is proved without all of them. */
-    private static List<ClaimReport> unchecked(List<ClaimReport> claims) {
-        Verdict unknown = new Verdict.Unknown("cancelled, perhaps before the cross-checks ended", Optional.empty(), "");
+    /** Why no proof counts: a cross-check may have been cut short, or one has shown a fault of Earshot or a solver. */
+    private Optional<String> doubt(Optional<SecondOpinion> opinion) {
+        return scheduler.isCancelled()
+                ? Optional.of("cancelled, perhaps before the cross-checks ended")
+                : opinion.filter(it -> it.count(SecondOpinion.Outcome.CONTRADICTED) > 0)
+                        .map(any -> "the second solver contradicts a proof, so none is relied on");
+    }
+
+    private static List<ClaimReport> unproved(List<ClaimReport> claims, String why) {
+        Verdict unknown = new Verdict.Unknown(why, Optional.empty(), "");
         return claims.stream()
                 .map(it -> it.verdict() instanceof Verdict.Proved
                         ? new ClaimReport(it.name(), it.kind(), it.where(), unknown, it.scope(), it.obligations())
