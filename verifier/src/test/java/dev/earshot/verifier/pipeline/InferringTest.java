@@ -42,17 +42,22 @@ class InferringTest {
     };
 
     private Verifier verifier(int threads, ProofStore store) {
+        Options toy = ToyBudget.options();
+        return verifier(threads, store, toy, toy.states());
+    }
+
+    private Verifier verifier(int threads, ProofStore store, Options runs, long states) {
         Options toy = ToyBudget.options(5);
         Options options = new Options(
                 toy.proving(),
                 toy.running(),
                 toy.runningInAll(),
-                toy.runningTogether(),
-                toy.largestRun(),
+                runs.runningTogether(),
+                runs.largestRun(),
                 toy.phases(),
                 toy.validationCases(),
                 toy.validationSeed(),
-                toy.states(),
+                states,
                 threads,
                 false);
         return new Verifier(options, progress, Reader.create(), store).inferring(true);
@@ -85,7 +90,7 @@ class InferringTest {
     void missing_invariants_are_proved_like_stated_ones_and_listed_as_java() {
         Report report = verifier().verify(Protocol.of(Fuse::new));
 
-        assertThat(report.exitCode()).isZero();
+        assertThat(report.exitCode()).as("%s", summary(report)).isZero();
         assertThat(report.explored()).isNotEmpty();
         assertThat(report.claims())
                 .filteredOn(claim -> claim.where().file().equals("inferred"))
@@ -152,6 +157,20 @@ class InferringTest {
         assertThat(summary(report))
                 .contains("age=899", "p.armed", "note: inference ")
                 .containsOnlyOnce("next:");
+    }
+
+    @Test
+    @Tag("medium")
+    void a_run_that_is_found_beside_the_search_gives_the_report_of_one_thread() {
+        Protocol<Fuse> late = also(spec -> spec.property("small", g -> g.n() < 6));
+        Report alone = verifier(1, ProofStore.none(), Options.usual(), 20).verify(late);
+        assertThat(searches).as("%s", summary(alone)).hasValue(0);
+
+        Report beside = verifier(2, ProofStore.none(), Options.usual(), 20).verify(late);
+
+        assertThat(searches).hasValue(1);
+        assertThat(verdict(beside, "small")).isInstanceOf(Verdict.Refuted.class);
+        assertThat(summary(beside)).isEqualTo(summary(alone));
     }
 
     @Test
