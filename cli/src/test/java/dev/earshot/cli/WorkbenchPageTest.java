@@ -191,6 +191,8 @@ class WorkbenchPageTest {
         Tutorial.compiled(folder, "TwoThirdsVote", "(?s)spec\\.invariant\\(.*?;|spec\\.termination\\(.*?;", "");
         try (Served served = shown("TwoThirdsVote", "--classpath", "classes")) {
             served.status(it -> !it.at("/verification/outcome").isEmpty());
+            assertThat(served.post("status", "").at("/verification/activity").asText())
+                    .matches("\\d+ of \\d+: finished .+");
 
             browser.click("#inferred summary");
 

@@ -134,7 +134,7 @@ final class Job {
         return Json.of("id", id)
                 .and("subject", subject)
                 .and("running", running)
-                .and("activity", running ? activity : "")
+                .and("activity", activity)
                 .andText("outcome", running ? "{}" : outcome.text());
     }
 
