@@ -62,6 +62,7 @@ class ArchitectureTest {
                     "com.fasterxml.jackson.core..",
                     "com.sun.net.httpserver..",
                     "javax.net.ssl..",
+                    "jdk.net",
                     "io.netty..");
 
     @ArchTest

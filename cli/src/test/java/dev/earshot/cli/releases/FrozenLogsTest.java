@@ -140,7 +140,7 @@ class FrozenLogsTest {
 
     private static List<String> replies(ReplicatedLog<KeyValueStore> log, KeyValueStore store, String... requests)
             throws IOException {
-        Service service = new Service(log, store, Read.LINEARIZABLE, LATER, true, Long.MAX_VALUE);
+        Service service = new Service(log, store, Read.LINEARIZABLE, LATER, () -> 0, () -> true, true, Long.MAX_VALUE);
         Access access = new Access(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, null);
         try (RespServer server = new RespServer(service, access);
                 Wire wire = new Wire(Integer.parseInt(server.address().replaceFirst(".*:", "")))) {

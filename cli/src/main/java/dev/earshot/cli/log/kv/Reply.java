@@ -2,6 +2,7 @@ package dev.earshot.cli.log.kv;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,18 +106,17 @@ public record Reply(List<byte[]> parts, long size) {
             return isNil() ? NULL : this;
         }
         byte[] all = bytes();
-        int length = 0;
+        ByteArrayOutputStream out = new ByteArrayOutputStream(all.length);
         for (int at = 0; at < all.length; ) {
             int next = afterToken(all, at);
             if ((all[at] == '$' || all[at] == '*') && all[at + 1] == '-') {
                 at += 2;
                 all[at] = '_';
             }
-            System.arraycopy(all, at, all, length, next - at);
-            length += next - at;
+            out.write(all, at, next - at);
             at = next;
         }
-        return of(length == all.length ? all : Arrays.copyOf(all, length));
+        return of(out.toByteArray());
     }
 
     private byte[] bytes() {

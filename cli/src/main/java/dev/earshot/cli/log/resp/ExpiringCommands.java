@@ -3,6 +3,7 @@ package dev.earshot.cli.log.resp;
 import dev.earshot.cli.log.kv.Operation;
 import dev.earshot.cli.log.kv.Operation.Kind;
 import dev.earshot.cli.log.kv.Reply;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -40,7 +41,7 @@ final class ExpiringCommands {
                 return Step.reply(Reply.NO_INTEGER);
             }
             long least = kind == Kind.EXPIRE ? Long.MIN_VALUE / millis : 1;
-            long most = (Long.MAX_VALUE - (flag == 0 ? System.currentTimeMillis() : 0)) / millis;
+            long most = (Long.MAX_VALUE - (flag == 0 ? Clock.systemUTC().millis() : 0)) / millis;
             return given.getAsLong() < least || given.getAsLong() > most
                     ? Step.error("ERR invalid expire time in '" + command + "' command")
                     : new Step.Plain(new Operation(kind, flags | flag, given.getAsLong() * millis, arguments));
