@@ -37,6 +37,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** With this much unsent, requests wait. It is large because clients write a whole pipeline before they read. */
     private static final int UNSENT_BYTES = 32 << 20;
 
+    /** About what a word of a request takes on the heap beyond its weight. */
+    private static final int WORD_BYTES = 32;
+
     private static final int RETRY_MILLIS = 10;
     private static final int LINGER_SECONDS = 2;
     private static final int UPGRADE_MILLIS = 200;
@@ -45,7 +48,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private static final String NOT_UPGRADED =
             "it needs Earshot 0.5.0 at every member; upgrade and start the others, or remove them";
 
-    private record Queued(Step step, int weight) {}
+    private record Queued(Step step, int weight, int words) {}
 
     /** What the last answer has shown about the first request in the queue. */
     private enum First {
@@ -64,7 +67,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Semaphore listings;
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private First first = First.ORDINARY;
+
+    /** The run in flight. Callbacks do not capture it, so closing frees it even while the log is stalled. */
+    private volatile List<Operation> running = List.of();
+
     private long queued;
+    private long queuedWords;
     private long unsent;
     private long held;
     private boolean inFlight;
@@ -94,6 +102,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Drops what waits, and closes at once. */
     void abort() {
         dropRequests();
+        running = List.of();
         channel.close();
         account();
     }
@@ -102,7 +111,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         Request request = (Request) message;
         Step step = client.interpret(request);
-        add(step, request.weight() + (step instanceof Step.Stored stored ? stored.weight() : 0));
+        add(
+                step,
+                request.weight() + (step instanceof Step.Stored stored ? stored.weight() : 0),
+                request.words().size() + (step instanceof Transaction transaction ? transaction.words() : 0));
     }
 
     @Override
@@ -113,7 +125,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            add(new Step.Last(Reply.of(new byte[0])), 0);
+            add(new Step.Last(Reply.of(new byte[0])), 0, 0);
             proceed();
             if (channel.isOutputShutdown()) {
                 channel.close();
@@ -130,15 +142,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof RedisCodecException malformed) {
             String why = malformed.getCause() == null ? malformed.getMessage() : "malformed line";
-            add(new Step.Last(Reply.error("ERR Protocol error: " + why)), 0);
+            add(new Step.Last(Reply.error("ERR Protocol error: " + why)), 0, 0);
         } else {
             abort();
         }
     }
 
-    private void add(Step step, int weight) {
+    private void add(Step step, int weight, int words) {
         if (!ending) {
-            queue.add(new Queued(step, weight));
+            queue.add(new Queued(step, weight, words));
+            queuedWords += words;
             queued += weight;
         }
         if (step instanceof Step.Last) {
@@ -155,6 +168,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         reader.stop();
         queue.clear();
         queued = 0;
+        queuedWords = 0;
     }
 
     private void proceed() {
@@ -170,7 +184,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void account() {
-        long change = (channel.isOpen() ? reader.weight() + client.held() + queued + unsent : 0) - held;
+        long requests = reader.weight() + queued + WORD_BYTES * (reader.words() + queuedWords);
+        long change = (channel.isOpen() ? requests + client.held() + unsent : 0) - held;
         held += change;
         growth.accept(change);
     }
@@ -231,6 +246,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void submit(List<Operation> run) {
         inFlight = true;
+        running = run;
         boolean writes = false;
         boolean lists = false;
         for (Operation operation : run) {
@@ -248,7 +264,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                     .append(CommandFormat.command(run))
                     .whenCompleteAsync(
                             (answer, failure) -> completed(
-                                    run,
+                                    running,
                                     answer == null ? List.of() : CommandFormat.replies(answer.value()),
                                     failure,
                                     First.LARGE),
@@ -259,13 +275,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
                     .read(
                             service.reads(),
                             store -> store.read(
-                                    run,
+                                    running,
                                     isTimely || store.usage().expiring() == 0
                                             ? 0
                                             : service.clock().millis()))
                     .whenCompleteAsync(
                             (answer, failure) ->
-                                    completed(run, answer == null ? List.of() : answer.value(), failure, First.DUE),
+                                    completed(running, answer == null ? List.of() : answer.value(), failure, First.DUE),
                             channel.eventLoop());
         }
     }
@@ -298,6 +314,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             listings.release();
         }
         inFlight = false;
+        running = List.of();
         proceed();
     }
 
@@ -317,6 +334,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         while (!queue.isEmpty() && (replies.hasNext() || !(queue.getFirst().step() instanceof Step.Stored))) {
             Queued next = queue.removeFirst();
             queued -= next.weight();
+            queuedWords -= next.words();
             last = next.step() instanceof Step.Last;
             Reply reply = next.step().replyFrom(replies);
             if (reply.size() > REPLY_BYTES) {

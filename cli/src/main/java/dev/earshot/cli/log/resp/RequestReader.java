@@ -62,6 +62,11 @@ final class RequestReader extends ChannelInboundHandlerAdapter {
         return weight;
     }
 
+    /** The number of its words so far. */
+    int words() {
+        return words.size();
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         try {

@@ -53,7 +53,7 @@ final class Transaction implements Step.Stored {
     private boolean isOpen;
     private boolean hasFailed;
     private int weight;
-    private long words;
+    private int words;
 
     /** Whether MULTI has come. */
     boolean isOpen() {
@@ -66,7 +66,11 @@ final class Transaction implements Step.Stored {
 
     /** An estimate of the heap that it takes. */
     long held() {
-        return weight + OVERHEAD * words;
+        return weight + (long) OVERHEAD * words;
+    }
+
+    int words() {
+        return words;
     }
 
     Step watch(RequestReader.Request request) {

@@ -221,6 +221,17 @@ class RespServerTest {
     }
 
     @Test
+    void short_words_count_by_the_heap_that_they_take() throws IOException {
+        RespServer server = served.own(new RespServer(served.service(0), Served.OPEN, new RespServer.Budget(2, 4000)));
+        Wire wire = served.connect(server);
+        for (int i = 0; i < 3; i++) {
+            assertThat(wire.ask("EXISTS" + " a".repeat(50))).containsExactly(":0");
+        }
+
+        assertThatThrownBy(() -> wire.ask("EXISTS" + " a".repeat(200))).isInstanceOf(IOException.class);
+    }
+
+    @Test
     @Tag("slow")
     void a_full_log_delays_requests_and_refuses_none() throws IOException {
         restartWith(LogHost.builder().pendingBytes(1));
