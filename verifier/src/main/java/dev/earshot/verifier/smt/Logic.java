@@ -4,6 +4,7 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Set;
 
 /** Propositional formulas and weighted sums of them, simplified while built. */
 final class Logic {
+    // the only objects for the two constants, so they are compared without a native call
     final BoolExpr yes;
     final BoolExpr no;
     private final Context context;
@@ -20,6 +22,9 @@ final class Logic {
      * the term order. Effort would then depend on the timing of collections.
      */
     private final List<BoolExpr> made = new ArrayList<>();
+
+    /** In both directions. Asking Z3 whether a term is a negation takes several native calls. */
+    private final Map<BoolExpr, BoolExpr> negations = new HashMap<>();
 
     Logic(Context context) {
         this.context = context;
@@ -42,20 +47,30 @@ final class Logic {
     }
 
     BoolExpr not(BoolExpr a) {
-        if (a.equals(yes)) {
+        if (a == yes) {
             return no;
         }
-        if (a.equals(no)) {
+        if (a == no) {
             return yes;
         }
-        return a.isNot() ? kept((BoolExpr) a.getArgs()[0]) : kept(context.mkNot(a));
+        BoolExpr negation = negations.get(a);
+        if (negation == null) {
+            negation = kept(context.mkNot(a));
+            negations.put(a, negation);
+            negations.put(negation, a);
+        }
+        return negation;
     }
 
     BoolExpr and(List<BoolExpr> parts) {
-        Set<BoolExpr> distinct = new LinkedHashSet<>(parts);
-        distinct.remove(yes);
-        if (distinct.contains(no)) {
-            return no;
+        Set<BoolExpr> distinct = new LinkedHashSet<>();
+        for (BoolExpr part : parts) {
+            if (part == no) {
+                return no;
+            }
+            if (part != yes) {
+                distinct.add(part);
+            }
         }
         return switch (distinct.size()) {
             case 0 -> yes;
@@ -69,10 +84,14 @@ final class Logic {
     }
 
     BoolExpr or(List<BoolExpr> parts) {
-        Set<BoolExpr> distinct = new LinkedHashSet<>(parts);
-        distinct.remove(no);
-        if (distinct.contains(yes)) {
-            return yes;
+        Set<BoolExpr> distinct = new LinkedHashSet<>();
+        for (BoolExpr part : parts) {
+            if (part == yes) {
+                return yes;
+            }
+            if (part != no) {
+                distinct.add(part);
+            }
         }
         return switch (distinct.size()) {
             case 0 -> no;
@@ -89,27 +108,27 @@ final class Logic {
         if (a.equals(b)) {
             return yes;
         }
-        if (a.equals(yes) || a.equals(no)) {
-            return a.equals(yes) ? b : not(b);
+        if (a == yes || a == no) {
+            return a == yes ? b : not(b);
         }
-        if (b.equals(yes) || b.equals(no)) {
-            return b.equals(yes) ? a : not(a);
+        if (b == yes || b == no) {
+            return b == yes ? a : not(a);
         }
         return kept(context.mkIff(a, b));
     }
 
     BoolExpr ite(BoolExpr condition, BoolExpr a, BoolExpr b) {
-        if (a.equals(b) || condition.equals(yes)) {
+        if (a.equals(b) || condition == yes) {
             return a;
         }
-        if (condition.equals(no)) {
+        if (condition == no) {
             return b;
         }
-        if (a.equals(yes) || b.equals(no)) {
-            return a.equals(yes) ? or(condition, b) : and(condition, a);
+        if (a == yes || b == no) {
+            return a == yes ? or(condition, b) : and(condition, a);
         }
-        if (a.equals(no) || b.equals(yes)) {
-            return a.equals(no) ? and(not(condition), b) : or(not(condition), a);
+        if (a == no || b == yes) {
+            return a == no ? and(not(condition), b) : or(not(condition), a);
         }
         return kept((BoolExpr) context.mkITE(condition, a, b));
     }
@@ -153,12 +172,12 @@ final class Logic {
         Sum(long constant, Map<BoolExpr, Long> given) {
             least = constant;
             given.forEach((proposition, factor) -> {
-                if (proposition.equals(yes)) {
+                if (proposition == yes) {
                     least += factor;
                 } else if (factor < 0) {
                     least += factor;
                     factors.merge(not(proposition), -factor, Long::sum);
-                } else if (factor > 0 && !proposition.equals(no)) {
+                } else if (factor > 0 && proposition != no) {
                     factors.merge(proposition, factor, Long::sum);
                 }
             });

@@ -4,8 +4,6 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.MailboxOperator;
 import dev.earshot.verifier.formula.MailboxOperator.Tie;
-import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
@@ -14,6 +12,7 @@ import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.transition.Coin;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,7 +76,7 @@ final class Choices {
 
     /** Compares how many coins the code has tossed. */
     void compareTosses(int p, Compared comparison) {
-        comparison.equal("the number of coins tossed by p" + p, used[p], () -> tossed[p]);
+        comparison.equal(used[p], () -> tossed[p], "the number of coins tossed by p%s", p);
     }
 
     /** The structure with the results of all operators and coins; each after those that it depends on. */
@@ -103,9 +102,7 @@ final class Choices {
     }
 
     private boolean isKnown(Term term) {
-        return Rewriting.functions(term).stream()
-                .noneMatch(function -> (function.role() == Role.OPERATOR || function.role() == Role.ENVIRONMENT)
-                        && pending.contains(function));
+        return Collections.disjoint(pending, world.choicesIn(term));
     }
 
     private void toss(Coin coin) {
@@ -150,8 +147,8 @@ final class Choices {
     private Value result(MailboxOperator operator, Map<Var, Value> variables) {
         List<Value> senders = new ArrayList<>();
         List<Value> keys = new ArrayList<>();
+        Map<Var, Value> of = new HashMap<>(variables);
         for (Value q : structure.domain(operator.sender().sort())) {
-            Map<Var, Value> of = new HashMap<>(variables);
             of.put(operator.sender(), q);
             if (JavaValues.truth(Evaluator.evaluate(operator.member(), structure, of))) {
                 senders.add(q);
@@ -233,7 +230,7 @@ final class Choices {
     }
 
     private static long count(List<Value> keys, Value key) {
-        return keys.stream().filter(key::equals).count();
+        return Collections.frequency(keys, key);
     }
 
     private static long rank(Value value) {

@@ -240,9 +240,11 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
             call.run(code);
             if (call.thrown == null && Evaluator.holds(said.inRange(), structure)) {
                 comparison.equal(
-                        "\"" + read.name() + "\" " + call.when,
                         call.value,
-                        () -> Evaluator.holds(said.formula(), structure));
+                        () -> Evaluator.holds(said.formula(), structure),
+                        "\"%s\" %s",
+                        read.name(),
+                        call.when);
             }
         }
 
@@ -267,9 +269,10 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
             call.run(code);
             if (comparison.defined(what, call.thrown, at.defined(), structure, variables)) {
                 comparison.equal(
-                        what,
                         call.value,
-                        () -> JavaValues.truth(Evaluator.evaluate(at.formula(), structure, variables)));
+                        () -> JavaValues.truth(Evaluator.evaluate(at.formula(), structure, variables)),
+                        "%s",
+                        what);
             }
         }
     }

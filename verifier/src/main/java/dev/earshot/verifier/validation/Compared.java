@@ -63,19 +63,24 @@ final class Compared {
         return RoundNames.of(protocol.rounds());
     }
 
-    /** Compares a value; the supplier gives records as {@link Image}s, and throws {@link JavaValues.Rejected} if there is no such object. */
-    void equal(String what, Object result, Supplier<?> read) {
+    /**
+     * Compares a value; the supplier gives records as {@link Image}s, and throws {@link JavaValues.Rejected} if there is no such object.
+     *
+     * @param what a format, which is filled only at a difference
+     */
+    void equal(Object result, Supplier<?> read, String what, Object... details) {
         made++;
         Object code = Image.of(result);
         Object value;
         try {
             value = read.get();
         } catch (JavaValues.Rejected e) {
-            throw new AssertionError(
-                    context(what + " is " + code + " by the code and nothing that exists as read: " + e.getCause()));
+            throw new AssertionError(context(what.formatted(details) + " is " + code
+                    + " by the code and nothing that exists as read: " + e.getCause()));
         }
         if (!Objects.equals(code, value)) {
-            throw new AssertionError(context(what + " is " + code + " by the code and " + value + " as read"));
+            throw new AssertionError(
+                    context(what.formatted(details) + " is " + code + " by the code and " + value + " as read"));
         }
     }
 

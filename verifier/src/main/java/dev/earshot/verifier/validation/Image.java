@@ -27,6 +27,10 @@ import org.jspecify.annotations.Nullable;
 record Image(Class<?> type, List<@Nullable Object> parts) {
     /** The value with an image in place of each record. */
     static @Nullable Object of(@Nullable Object value) {
+        // the commonest values first: a failing test for an interface is slow
+        if (value instanceof Integer || value instanceof Boolean) {
+            return value;
+        }
         if (value instanceof Optional<?> option) {
             return option.map(Image::of);
         }

@@ -52,7 +52,7 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
         for (TransitionSystem form : forms) {
             InitialState initial = form.initial();
             Choices own = steps.isEmpty() ? choices : new Choices(initial.process(), initial.coins(), choices);
-            steps.add(States.Step.of(form, own, own.made(known, List.of()), initial.updates(), world));
+            steps.add(States.Step.of(form, own, own.made(known, List.of()), initial.updates()));
         }
         comparison.look(Root.Stage.INIT, 0, steps.get(0).before());
         tossed = steps.get(0).before();

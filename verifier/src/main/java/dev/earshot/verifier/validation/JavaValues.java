@@ -140,6 +140,9 @@ public final class JavaValues {
     }
 
     private static List<Value> with(List<Value> at, int element) {
+        if (at.size() == 1) {
+            return List.of(at.get(0), new Value.Process(element));
+        }
         List<Value> more = new ArrayList<>(at);
         more.add(new Value.Process(element));
         return more;
@@ -305,6 +308,9 @@ public final class JavaValues {
     }
 
     private static Map<Var, Value> with(Map<Var, Value> known, Var variable, Pid process) {
+        if (known.isEmpty()) {
+            return Map.of(variable, new Value.Process(process.index()));
+        }
         Map<Var, Value> more = new HashMap<>(known);
         more.put(variable, new Value.Process(process.index()));
         return more;
@@ -336,6 +342,9 @@ public final class JavaValues {
     private static Object integer(long number, Class<?> type) {
         if (Drawing.within(type, number) != number) {
             throw new Rejected(new ArithmeticException(number + " is no " + type.getSimpleName()));
+        }
+        if (type == int.class || type == Integer.class) {
+            return (int) number;
         }
         Kind kind = Kind.of(type);
         return (kind.isInteger() ? kind : Kind.INT).integer(BigInteger.valueOf(number));

@@ -127,6 +127,9 @@ final class KeyedValues {
     }
 
     static Map<Var, Value> binding(List<Var> variables, List<Value> values) {
+        if (variables.size() == 1) {
+            return Map.of(variables.get(0), values.get(0));
+        }
         Map<Var, Value> binding = new HashMap<>();
         for (int i = 0; i < variables.size(); i++) {
             binding.put(variables.get(i), values.get(i));

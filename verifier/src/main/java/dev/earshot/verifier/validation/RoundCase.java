@@ -122,13 +122,16 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         Arrival arrival = round.arrival().orElseThrow();
         Structure before = world.structure();
         for (int p : world.watched) {
+            PidSet safe = world.heardOf().safelyHeard(Pid.of(p));
             for (int q = 0; q < world.n; q++) {
                 Map<Var, Value> variables =
                         Map.of(round.process(), new Value.Process(p), round.sender(), new Value.Process(q));
                 comparison.equal(
-                        "whether p" + p + " hears what p" + q + " sent",
-                        world.heardOf().safelyHeard(Pid.of(p)).contains(q),
-                        () -> JavaValues.truth(Evaluator.evaluate(arrival.safe(), before, variables)));
+                        safe.contains(q),
+                        () -> JavaValues.truth(Evaluator.evaluate(arrival.safe(), before, variables)),
+                        "whether p%s hears what p%s sent",
+                        p,
+                        q);
             }
         }
     }
@@ -141,9 +144,13 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     }
 
     private static List<Definedness> defined(RoundRelation round, Var process) {
-        return round.defined().stream()
-                .filter(each -> each.process().orElseThrow() == process)
-                .toList();
+        List<Definedness> own = new ArrayList<>();
+        for (Definedness each : round.defined()) {
+            if (each.process().orElseThrow() == process) {
+                own.add(each);
+            }
+        }
+        return own;
     }
 
     /** Compares what one process sends; tells whether the code threw, or sent what is not compared. */
@@ -177,12 +184,14 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         for (int p : receivers(q)) {
             variables.put(round.process(), new Value.Process(p));
             boolean sends = JavaValues.truth(Evaluator.evaluate(round.sends(), before, variables));
-            comparison.equal("whether p" + q + " sends to p" + p, out.to(p) != null, () -> sends);
+            comparison.equal(out.to(p) != null, () -> sends, "whether p%s sends to p%s", q, p);
             if (sends) {
                 comparison.equal(
-                        "the message of p" + q + " to p" + p,
                         out.to(p),
-                        () -> message(round, before, variables, out.to(p)));
+                        () -> message(round, before, variables, out.to(p)),
+                        "the message of p%s to p%s",
+                        q,
+                        p);
             }
         }
         return true;
@@ -190,7 +199,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
 
     /** All processes; in large groups all for those that are watched only. */
     private int[] receivers(int q) {
-        boolean all = Arrays.binarySearch(world.watched, q) >= 0;
+        boolean all = world.watched.length < world.n && Arrays.binarySearch(world.watched, q) >= 0;
         return all ? IntStream.range(0, world.n).toArray() : world.watched;
     }
 
@@ -216,7 +225,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
             if (steps.isEmpty()) {
                 comparison.look(Root.Stage.ROUND, world.index, before);
             }
-            steps.add(States.Step.of(form, own, before, round.updates(), world));
+            steps.add(States.Step.of(form, own, before, round.updates()));
         }
         Choices choices = steps.get(0).choices();
         for (int p : world.watched) {
@@ -253,22 +262,24 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     private void inSomeOrder(int p, States.Step step, Consumer<States.Step> compare) {
         RoundRelation round = round(step.form());
         States.Step tried = step;
-        long combinations = round.operators().stream().anyMatch(each -> Tie.of(each) == Tie.UNKNOWN) ? 1 : 0;
+        long combinations = 0;
         for (int next = 0; next <= MOST_ATTEMPTS / world.n; next++) {
             try {
                 compare.accept(tried);
                 return;
             } catch (AssertionError difference) {
-                combinations = next == 0
-                        ? combinations
-                        : Math.max(combinations, tried.choices().combinations());
+                if (next > 0) {
+                    combinations = Math.max(combinations, tried.choices().combinations());
+                } else if (round.operators().stream().anyMatch(each -> Tie.of(each) == Tie.UNKNOWN)) {
+                    combinations = 1;
+                }
                 if (next >= combinations) {
                     throw difference;
                 }
             }
             Choices other = step.choices().trying(p, next, round.coins());
             tried = States.Step.of(
-                    step.form(), other, other.made(world.structure(), round.operators()), round.updates(), world);
+                    step.form(), other, other.made(world.structure(), round.operators()), round.updates());
         }
     }
 }

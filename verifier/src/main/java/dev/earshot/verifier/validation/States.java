@@ -10,28 +10,29 @@ import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** States of processes against functions. */
 final class States {
     private States() {}
 
-    /** What one form says of a step: the structure before it, with operators and coins, and the one after it. */
-    record Step(TransitionSystem form, Choices choices, Structure before, Structure after) {
-        static Step of(
-                TransitionSystem form, Choices choices, Structure before, List<Layout.Update> updates, World world) {
-            Structure.Builder after = Structure.of(world.n);
-            updates.forEach(update -> update(update, before, after));
-            return new Step(form, choices, before, after.build());
+    /** What one form says of a step: the structure before it, with operators and coins, and the values after it. */
+    record Step(TransitionSystem form, Choices choices, Structure before, JavaValues.Values after) {
+        static Step of(TransitionSystem form, Choices choices, Structure before, List<Layout.Update> updates) {
+            Map<Function, Layout.Update> byFunction = new HashMap<>();
+            for (Layout.Update update : updates) {
+                byFunction.put(Tense.AFTER.of(update.function()), update);
+            }
+            return new Step(form, choices, before, (function, at) -> {
+                Layout.Update update = byFunction.get(function);
+                if (update == null) {
+                    throw new IllegalArgumentException("no value of " + function + " for " + at);
+                }
+                return Evaluator.evaluate(update.value(), before, KeyedValues.binding(update.arguments(), at));
+            });
         }
-    }
-
-    /** Gives the function after the step its values, of the terms in the structure before. */
-    private static void update(Layout.Update update, Structure before, Structure.Builder after) {
-        Function function = Tense.AFTER.of(update.function());
-        after.computed(
-                function,
-                at -> Evaluator.evaluate(update.value(), before, KeyedValues.binding(update.arguments(), at)));
     }
 
     /** Compares every field of the process with the functions after the step. */
@@ -42,16 +43,13 @@ final class States {
             Object result = values[i];
             StateVariable variable = step.form().variables().get(i);
             comparison.equal(
-                    "field " + variable.name() + " of p" + p + " " + when,
                     values[i],
                     () -> world.images(step.before(), result)
-                            .read(variable.layout(), given(step.after()), List.of(new Value.Process(p)), Tense.AFTER));
+                            .read(variable.layout(), step.after(), List.of(new Value.Process(p)), Tense.AFTER),
+                    "field %s of p%s %s",
+                    variable.name(),
+                    p,
+                    when);
         }
-    }
-
-    private static JavaValues.Values given(Structure structure) {
-        return (function, arguments) -> structure
-                .valueOf(function, arguments)
-                .orElseThrow(() -> new IllegalArgumentException("no value of " + function + " for " + arguments));
     }
 }

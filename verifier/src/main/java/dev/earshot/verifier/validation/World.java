@@ -7,6 +7,7 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Limits;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
@@ -30,8 +31,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One case: how many processes, who coordinates, who hears whom, which states. What is not given is random. */
 final class World implements JavaValues.Filling {
@@ -60,7 +63,7 @@ final class World implements JavaValues.Filling {
     private final boolean isLookedAt;
     private final int values;
     private final Map<Sort.Values, List<Object>> elements = new HashMap<>();
-    private final Map<Integer, Integer> coordinators = new LinkedHashMap<>();
+    private final Map<Integer, Integer> coordinators = new HashMap<>(8 * COORDINATORS);
     private final int otherCoordinator;
     private HeardOfSets heardOf;
     /** What arrives in the round, by receiver and sender; none where messages are never altered. */
@@ -77,13 +80,17 @@ final class World implements JavaValues.Filling {
      * @param written its variables as they were read, with every flag for null, so that a structure serves both forms
      * @param moments those of which states are drawn
      * @param constrained by invariant about null, the places of the variables that it speaks of
+     * @param sorts those of the fields and the input
+     * @param choices a cache for {@link World#choicesIn}
      */
     record Common(
             TransitionSystem system,
             List<StateVariable> written,
             Aims aims,
             List<Tense> moments,
-            List<List<Integer>> constrained) {
+            List<List<Integer>> constrained,
+            List<Sort> sorts,
+            Map<Term, List<Function>> choices) {
         static Common of(TransitionSystem system, List<StateVariable> written, Aims aims, List<Tense> moments) {
             List<List<Integer>> constrained = new ArrayList<>();
             for (StatedClaim fact : system.presence()) {
@@ -94,7 +101,13 @@ final class World implements JavaValues.Filling {
                         .boxed()
                         .toList());
             }
-            return new Common(system, written, aims, moments, constrained);
+            List<Sort> sorts = Stream.concat(
+                            system.variables().stream().flatMap(it -> it.functions().stream()),
+                            system.initial().input().stream().flatMap(it -> it.functions().stream()))
+                    .flatMap(it -> Stream.concat(Stream.of(it.result()), it.parameters().stream()))
+                    .distinct()
+                    .toList();
+            return new Common(system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>());
         }
     }
 
@@ -316,6 +329,17 @@ final class World implements JavaValues.Filling {
         return Pid.of(coordinators.getOrDefault(number, otherCoordinator));
     }
 
+    /** The mailbox operators and coins that the term depends on. */
+    List<Function> choicesIn(Term term) {
+        return common.choices()
+                .computeIfAbsent(
+                        term,
+                        it -> Rewriting.functions(it).stream()
+                                .filter(function ->
+                                        function.role() == Role.OPERATOR || function.role() == Role.ENVIRONMENT)
+                                .toList());
+    }
+
     /** Whether it is taken down how conditions turn out. */
     boolean isLookedAt() {
         return isLookedAt || n > Drawing.LARGEST_SMALL_N;
@@ -526,7 +550,7 @@ final class World implements JavaValues.Filling {
 
     /** What arrives in place of what was sent: what the case gives, or perhaps something random. */
     Object arriving(Layout layout, int receiver, int sender, Object sent) {
-        if (layout.functions().stream().anyMatch(this::known)) {
+        if (given.isPresent() && layout.functions().stream().anyMatch(this::known)) {
             return given(layout, List.of(new Value.Process(receiver), new Value.Process(sender)), Tense.NOW);
         }
         if (altered < 0) {
@@ -537,17 +561,18 @@ final class World implements JavaValues.Filling {
 
     private Structure.Builder builder() {
         Structure.Builder builder = Structure.of(n).integers(0, n);
-        for (StateVariable variable : system.variables()) {
-            variable.functions().forEach(function -> size(function, builder));
+        for (Sort sort : common.sorts()) {
+            size(sort, builder);
         }
-        system.initial().input().ifPresent(layout -> layout.functions().forEach(f -> size(f, builder)));
         system.parameters()
                 .forEach(parameter ->
                         builder.set(parameter, new Value.Int(parameters.get(Vocabulary.fieldOf(parameter)))));
         builder.set(Vocabulary.PHASE, new Value.Int(phase));
-        builder.otherwise(Vocabulary.COORDINATOR, new Value.Process(otherCoordinator));
-        coordinators.forEach((number, process) ->
-                builder.set(Vocabulary.COORDINATOR, List.of(new Value.Int(number)), new Value.Process(process)));
+        builder.computed(Vocabulary.COORDINATOR, at -> {
+            long number = ((Value.Int) at.get(0)).value();
+            return new Value.Process(
+                    number == (int) number ? coordinator((int) number).index() : otherCoordinator);
+        });
         PidSet kernel = heardOf.safeKernel();
         for (int p = 0; p < n; p++) {
             Value process = new Value.Process(p);

@@ -35,6 +35,8 @@ public final class Evaluator {
     private static final Value FALSE = new Value.Truth(false);
 
     private final Structure structure;
+    /** The free variables of the whole term. */
+    private final Map<Var, Value> given;
     /** Of the innermost variable that has a value. */
     private Scope scope;
 
@@ -71,11 +73,7 @@ public final class Evaluator {
     private Evaluator(Structure structure, Map<Var, Value> values, Term whole) {
         this.structure = structure;
         this.scope = new Scope(null, whole, null);
-        if (!values.isEmpty()) {
-            for (Map.Entry<Var, Value> each : values.entrySet()) {
-                enter(each.getKey(), whole).set(each.getValue());
-            }
-        }
+        this.given = values;
     }
 
     /** Whether the closed term of sort BOOL holds. */
@@ -128,7 +126,11 @@ public final class Evaluator {
                 return each.value;
             }
         }
-        throw new IllegalArgumentException("variable " + variable.name() + " is free and has no value");
+        Value value = given.get(variable);
+        if (value == null) {
+            throw new IllegalArgumentException("variable " + variable.name() + " is free and has no value");
+        }
+        return value;
     }
 
     /** The outermost scope in which the value of a term with these free variables is the same as here. */
@@ -149,15 +151,15 @@ public final class Evaluator {
     }
 
     private long integer(Term term) {
-        return ((Value.Int) value(term)).value();
+        return term instanceof Literal literal ? literal.value() : ((Value.Int) value(term)).value();
     }
 
     private Value binding(Bind bind) {
         if (bind.is(Binder.COUNT)) {
             long count = 0;
             Scope own = enter(bind.variables().get(0), bind.body());
-            for (Value value : structure.domain(Sort.PID)) {
-                own.set(value);
+            for (int p = 0; p < structure.n(); p++) {
+                own.set(new Value.Process(p));
                 if (truth(bind.body())) {
                     count++;
                 }
@@ -181,8 +183,9 @@ public final class Evaluator {
         Var variable = bind.variables().get(index);
         Scope own = enter(variable, bind.body());
         boolean found = !wanted;
-        for (Value value : structure.domain(variable.sort())) {
-            own.set(value);
+        List<Value> domain = structure.domain(variable.sort());
+        for (int i = 0, size = domain.size(); i < size; i++) {
+            own.set(domain.get(i));
             if (search(bind, index + 1, wanted) == wanted) {
                 found = wanted;
                 break;
@@ -210,8 +213,16 @@ public final class Evaluator {
     }
 
     private Value call(Function function, Apply apply) {
+        if (function == Function.N) {
+            return new Value.Int(structure.n());
+        }
+        if (function == Function.POSITION) {
+            return new Value.Int(process(apply.argument(0)));
+        }
         Value quick = null;
-        if (apply.arity() == 1 && apply.argument(0).sort() == Sort.PID) {
+        if (apply.arity() == 0) {
+            quick = structure.valueAt(function, 0, 0);
+        } else if (apply.arity() == 1 && apply.argument(0).sort() == Sort.PID) {
             quick = structure.valueAt(function, 0, process(apply.argument(0)));
         } else if (apply.arity() == 2
                 && apply.argument(0).sort() == Sort.PID
@@ -221,7 +232,7 @@ public final class Evaluator {
         if (quick != null) {
             return quick;
         }
-        List<Value> arguments = apply.arity() == 0 ? List.of() : all(apply.arguments());
+        List<Value> arguments = apply.arity() == 1 ? List.of(value(apply.argument(0))) : all(apply.arguments());
         Optional<Value> value = structure.valueOf(function, arguments);
         if (value.isEmpty()) {
             throw new IllegalArgumentException(
@@ -258,7 +269,7 @@ public final class Evaluator {
             case EQ -> of(value(apply.argument(0)).equals(value(apply.argument(1))));
             case LT -> of(rank(apply.argument(0)) < rank(apply.argument(1)));
             case LE -> of(rank(apply.argument(0)) <= rank(apply.argument(1)));
-            case ADD -> new Value.Int(sum(apply.arguments()));
+            case ADD -> new Value.Int(sum(apply));
             case MUL -> new Value.Int(Math.multiplyExact(integer(apply.argument(0)), integer(apply.argument(1))));
             case DIV -> new Value.Int(integer(apply.argument(0)) / integer(apply.argument(1)));
         };
@@ -274,10 +285,10 @@ public final class Evaluator {
         return false;
     }
 
-    private long sum(List<Term> terms) {
+    private long sum(Apply apply) {
         long sum = 0;
-        for (Term term : terms) {
-            sum = Math.addExact(sum, integer(term));
+        for (int i = 0; i < apply.arity(); i++) {
+            sum = Math.addExact(sum, integer(apply.argument(i)));
         }
         return sum;
     }

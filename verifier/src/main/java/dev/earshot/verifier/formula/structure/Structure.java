@@ -32,11 +32,11 @@ public final class Structure {
 
     private Structure(Builder builder) {
         this.n = builder.n;
-        this.computed = Map.copyOf(builder.computed);
-        this.sizes = Collections.unmodifiableMap(new LinkedHashMap<>(builder.sizes));
+        this.computed = new HashMap<>(builder.computed);
+        this.sizes = new LinkedHashMap<>(builder.sizes);
         this.integers = builder.integers;
         this.tables = new LinkedHashMap<>(builder.tables);
-        this.otherwise = Collections.unmodifiableMap(new LinkedHashMap<>(builder.otherwise));
+        this.otherwise = new LinkedHashMap<>(builder.otherwise);
     }
 
     /** Starts a structure of n processes, {@code n >= 1}. */
@@ -60,7 +60,7 @@ public final class Structure {
 
     /** The ordered sorts of which it says how many values they have. */
     public Set<Sort.Values> sorts() {
-        return sizes.keySet();
+        return Collections.unmodifiableSet(sizes.keySet());
     }
 
     /** What a variable of the sort ranges over, in order. */
@@ -127,7 +127,7 @@ public final class Structure {
     }
 
     /**
-     * The value that was set for two processes, or for one if the first is 0. If this is null, {@link #valueOf} tells.
+     * The value that was set for up to two processes; those that the function lacks come first, as 0. If this is null, {@link #valueOf} tells.
      */
     Value valueAt(Function function, int first, int second) {
         FunctionTable table = function.role() == Role.RING ? null : tables.get(function);
@@ -203,7 +203,10 @@ public final class Structure {
 
         /** The integers over which a variable ranges. */
         public Builder integers(long smallest, long largest) {
-            return integers(LongStream.rangeClosed(smallest, largest).boxed().toList());
+            List<Value> range = new ArrayList<>();
+            LongStream.rangeClosed(smallest, largest).forEach(i -> range.add(new Value.Int(i)));
+            this.integers = range;
+            return this;
         }
 
         /** The integers over which a variable ranges, in ascending order. */
