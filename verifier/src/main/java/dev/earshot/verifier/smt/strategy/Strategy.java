@@ -53,14 +53,10 @@ public record Strategy(
             new Strategy(Stage.SHORT, LEAN, Premises.ALL, Cases.SPLIT),
             new Strategy(Stage.SHORT, QUORUMS, Premises.ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, NARROW, Premises.ALL, Cases.BY_SOLVER),
-            new Strategy(Stage.SHORT, NARROW, Premises.ALL, Cases.SPLIT),
             new Strategy(Stage.SHORT, NARROW, Premises.NEEDED, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, SENDERS, Premises.NEEDED, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, WHOLE, Premises.NEEDED, Cases.SPLIT),
             new Strategy(Stage.SHORT, LEAN, Premises.NEEDED, Cases.SPLIT),
-            new Strategy(Stage.SHORT, TRIPLES, Premises.NEEDED, Cases.SPLIT).onlyFor(Scope.COUNTS),
-            new Strategy(Stage.SHORT, EAGER, Premises.NEEDED, Cases.SPLIT),
-            new Strategy(Stage.SHORT, SENDERS, Premises.ALL, Cases.SPLIT).onlyFor(Scope.COUNTS),
             new Strategy(Stage.SHORT, SIDES, Premises.ALL, Cases.SPLIT),
             new Strategy(Stage.SHORT, SENDERS, Premises.ALL, Cases.SPLIT)
                     .normalised()
