@@ -39,6 +39,8 @@ final class FiniteSolver {
     /** The part of the effort that a search may take which expects no structure. */
     private static final int QUICK = 4;
 
+    private static final String SKIPPED = "large integers were skipped";
+
     private final Z3 z3;
 
     FiniteSolver(Z3 z3) {
@@ -66,7 +68,7 @@ final class FiniteSolver {
         } catch (ArithmeticException e) {
             // a sum of such numbers exceeds the supported integers
         }
-        return new SearchResult.GaveUp("large integers were skipped", effort);
+        return new SearchResult.GaveUp(SKIPPED, effort);
     }
 
     /**
@@ -75,18 +77,24 @@ final class FiniteSolver {
      * search.
      */
     SearchResult refuteLikelyValid(Sequent sequent, int n, long units) {
-        if (units < QUICK || !StandIns.of(sequent).isEmpty()) {
+        StandIns standIns = StandIns.of(sequent);
+        long share = (standIns.isEmpty() ? units : units / GUESSING) / QUICK;
+        if (share == 0) {
             return refute(sequent, n, units);
         }
         Searched quick;
         try {
-            quick = search(sequent, n, units / QUICK, true);
+            quick = search(standIns.nearer(sequent), n, share, true);
         } catch (ArithmeticException e) {
             return refute(sequent, n, units);
         }
-        return quick.isComplete()
-                ? quick.result()
-                : refute(sequent, n, units).after(quick.result().effort());
+        SearchResult result = quick.result();
+        if (!quick.isComplete()) {
+            return refute(sequent, n, units).after(result.effort());
+        }
+        return standIns.isEmpty() || result instanceof SearchResult.GaveUp
+                ? result
+                : new SearchResult.GaveUp(SKIPPED, result.effort());
     }
 
     /** A result, and whether all structures of the domains were excluded, so that searching again finds no more. */

@@ -246,8 +246,8 @@ public final class Prover {
      */
     private boolean isRefutedFurther(SmallGroups small, int fraction) {
         for (int n = small.next(); n <= Math.max(settings.nMax(), nearest(small.least())); n++) {
-            SearchResult search =
-                    finite.refute(small.sequent(), n, settings.finite().perCheck() / fraction);
+            SearchResult search = finite.refuteLikelyValid(
+                    small.sequent(), n, settings.finite().perCheck() / fraction);
             small.spend(search.effort());
             if (search instanceof SearchResult.GaveUp && fraction == BRIEF) {
                 return false;

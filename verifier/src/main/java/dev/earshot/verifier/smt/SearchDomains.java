@@ -1,6 +1,7 @@
 package dev.earshot.verifier.smt;
 
 import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
@@ -10,6 +11,7 @@ import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.walk.TermMemo;
 import java.util.HashMap;
@@ -70,11 +72,15 @@ final class SearchDomains {
 
     private void part(Term part) {
         sorts.add(part.sort());
-        if (part instanceof Literal literal && literal.sort() == Sort.INT) {
-            reach(literal.value());
-        }
         if (!(part instanceof Apply apply)) {
             return;
+        }
+        for (Term argument : apply.arguments()) {
+            if (argument instanceof Literal literal
+                    && literal.sort() == Sort.INT
+                    && !isSizeOfLargerGroup(literal, apply)) {
+                reach(literal.value());
+            }
         }
         if (apply.symbol() instanceof Function function) {
             hasRing |= function.role() == Role.RING;
@@ -88,6 +94,14 @@ final class SearchDomains {
         } else if (apply.is(Operator.EQ) || apply.is(Operator.LE) || apply.is(Operator.LT)) {
             balanced(apply);
         }
+    }
+
+    /** A test such as "more than 30 are heard" has one outcome in a small group, whatever integers the fields hold. */
+    private boolean isSizeOfLargerGroup(Literal literal, Apply test) {
+        return n <= LARGE
+                && literal.value() > LARGE
+                && (test.is(Operator.EQ) || test.is(Operator.LE) || test.is(Operator.LT))
+                && test.arguments().stream().anyMatch(side -> side instanceof Bind || side == Terms.n());
     }
 
     /** What is compared after a constant was added to it is compared with the negative constant. */
