@@ -11,7 +11,9 @@ import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.reduction.Tier;
 import dev.earshot.verifier.smt.Effort;
 import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.SearchResult;
 import dev.earshot.verifier.smt.Settings;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.List;
@@ -87,6 +89,64 @@ class ClaimBudgetTest {
     }
 
     @Test
+    void a_hard_claim_is_proved_beside_two_properties_that_exhaust_their_effort() {
+        Effort tiny = new Effort(3_000, 100_000);
+        Settings proving = new Settings(List.of(new Settings.Attempt(Tier.LEAN, tiny, 0)), Effort.USUAL, 1, 2, 2);
+        Options options = new Options(proving, Effort.USUAL, 1_000_000, 1_000_000, 2, 1, 1, 1, 0, 1, false);
+        Protocol<Counting> protocol = Protocol.of(Counting::new, spec -> {
+            spec.property(
+                    "few count",
+                    g -> g.forAll(p ->
+                            g.count(q -> q.counted > p.shown && q.shown > p.counted || q.shown == 1 && q.counted != 2)
+                                    < 19));
+            spec.property(
+                    "few show",
+                    g -> g.forAll(p ->
+                            g.count(q -> q.counted > p.shown && q.shown > p.counted || q.shown == 2 && q.counted != 1)
+                                    < 19));
+            spec.property("hard", g -> g.count(p -> p.counted > 1) <= g.n());
+        });
+
+        Report report = new Verifier(options, Progress.none(), Reader.create()).verify(protocol);
+
+        for (String name : List.of("few count", "few show")) {
+            assertThat(claim(report, name).verdict())
+                    .isInstanceOfSatisfying(
+                            Verdict.Unknown.class, it -> assertThat(it.why()).endsWith("is exhausted"));
+        }
+        Sequent hard = sequent(protocol, "at the start of Count: hard");
+        assertThat(ProofSearch.Goal.briefly(new Prover(proving), hard)).isInstanceOf(Outcome.Unknown.class);
+        assertThat(claim(report, "hard").verdict()).isInstanceOf(Verdict.Proved.class);
+    }
+
+    private static Sequent sequent(Protocol<?> protocol, String obligation) {
+        return Obligations.of(Reader.create().read(protocol).system().orElseThrow()).stream()
+                .filter(it -> it.name().equals(obligation))
+                .findFirst()
+                .orElseThrow()
+                .alternatives()
+                .get(0);
+    }
+
+    @Test
+    void the_size_of_a_larger_group_adds_no_integers_to_the_search_but_the_bound_of_a_field_does() {
+        Protocol<Counting> protocol = Protocol.of(Counting::new, spec -> {
+            spec.property("size", g -> g.count(p -> p.shown > 0) < 19);
+            spec.property("both", g -> g.count(p -> p.shown > 0) < 19 && g.forAll(p -> p.shown < 19));
+        });
+        Prover prover = new Prover(Settings.USUAL);
+        Sequent size = sequent(protocol, "at the start of Count: size");
+
+        assertThat(prover.refute(size, 3))
+                .isInstanceOfSatisfying(
+                        SearchResult.None.class,
+                        it -> assertThat(it.bounds().largest()).isEqualTo(4));
+        assertThat(prover.refute(size, 19)).isInstanceOf(SearchResult.Found.class);
+        assertThat(prover.refute(sequent(protocol, "at the start of Count: both"), 1))
+                .isInstanceOf(SearchResult.Found.class);
+    }
+
+    @Test
     void a_later_obligation_is_still_refuted_in_a_larger_group() {
         Report report = verified(spec -> spec.step(
                 "few",
@@ -114,18 +174,11 @@ class ClaimBudgetTest {
 
     @Test
     void a_short_attempt_searches_larger_groups_as_hard_as_a_whole_one() {
-        Sequent sequent = Obligations.of(Reader.create()
-                        .read(Protocol.of(
-                                Counting::new,
-                                spec -> spec.step("few", (before, after) -> after.count(p -> p.counted > 0) < 3)))
-                        .system()
-                        .orElseThrow())
-                .stream()
-                .filter(it -> it.name().equals("across Count: few"))
-                .findFirst()
-                .orElseThrow()
-                .alternatives()
-                .get(0);
+        Sequent sequent = sequent(
+                Protocol.of(
+                        Counting::new,
+                        spec -> spec.step("few", (before, after) -> after.count(p -> p.counted > 0) < 3)),
+                "across Count: few");
         long units = 5 * new Prover(SMALL.proving()).refute(sequent, 3).effort();
         Prover prover = new Prover(new Settings(SMALL.proving().attempts(), new Effort(units, units), 1, 2, 3));
 

@@ -10,13 +10,12 @@ import java.util.concurrent.Future;
 
 /**
  * The budget for long attempts that fail, which all claims of a verification share. It is spent by an open obligation
- * on which all claims rest, or by two claims that exhaust their effort.
+ * on which all claims rest. An open property does not spend it, since another claim may still be proved.
  *
  * <p>Claims draw on it in the order in which they were queued, so no verdict depends on threads. Each has a view of its
  * own, for one thread.
  */
 final class Budget {
-    private static final int FAILURES = 2;
 
     private final List<Future<Map<Obligation, Decision>>> earlier;
     private int requests;
@@ -29,18 +28,11 @@ final class Budget {
     /** Whether the obligation may have long attempts. Waits for the earlier claims. */
     boolean grants(Obligation obligation) {
         requests++;
-        int failures = 0;
-        for (Future<Map<Obligation, Decision>> claim : earlier) {
-            for (Map.Entry<Obligation, Decision> each : Workers.result(claim).entrySet()) {
-                if (each.getValue().outcome().orElse(null) instanceof Outcome.Unknown open) {
-                    if (each.getKey().isFoundation() && obligation.restsOnInvariants()) {
-                        return false;
-                    }
-                    failures += open.isExhausted() ? 1 : 0;
-                }
-            }
-        }
-        return failures < FAILURES;
+        return !obligation.restsOnInvariants()
+                || earlier.stream()
+                        .flatMap(claim -> Workers.result(claim).entrySet().stream())
+                        .noneMatch(each -> each.getKey().isFoundation()
+                                && each.getValue().outcome().orElse(null) instanceof Outcome.Unknown);
     }
 
     /** How often it was asked. A result that came without a request does not depend on it. */

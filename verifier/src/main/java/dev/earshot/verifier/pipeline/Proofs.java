@@ -186,22 +186,32 @@ final class Proofs {
     private Map<Obligation, Decision> decide(
             Patience patience, Function<Obligation, Optional<String>> needless, Runnable whenQueued) {
         List<Future<Map<Obligation, Decision>>> tasks = new ArrayList<>();
+        List<Future<Map<Obligation, Decision>>> foundations = new ArrayList<>();
         obligations.stream()
                 .collect(Collectors.groupingBy(Proofs::budgetOf, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
-                // the claims with most obligations begin, so that no thread is left with a long one at the end
-                .sorted(Comparator.comparingInt(sharing -> -sharing.size()))
+                // first what all rest on; then the largest, so that no thread is left with a long one at the end
+                .sorted(Comparator.comparing((List<Obligation> sharing) -> !isFoundation(sharing))
+                        .thenComparingInt(sharing -> -sharing.size()))
                 .forEach(sharing -> {
-                    Budget budget = new Budget(tasks);
-                    tasks.add(scheduler.first(
-                            budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, budget, needless)));
+                    Budget budget = new Budget(foundations);
+                    Future<Map<Obligation, Decision>> task = scheduler.first(
+                            budgetOf(sharing.get(0)), () -> inTurn(sharing, patience, budget, needless));
+                    tasks.add(task);
+                    if (isFoundation(sharing)) {
+                        foundations.add(task);
+                    }
                 });
         whenQueued.run();
         Map<Obligation, Decision> decided = new LinkedHashMap<>();
         obligations.forEach(each -> decided.put(each, null));
         tasks.forEach(task -> decided.putAll(Workers.result(task)));
         return decided;
+    }
+
+    private static boolean isFoundation(List<Obligation> sharing) {
+        return sharing.stream().anyMatch(Obligation::isFoundation);
     }
 
     /** The obligations of a claim share a budget. Operations that may throw have nothing to do with each other. */
