@@ -111,7 +111,7 @@ public final class Replica {
     public void read(boolean byLease, Reading reading) {
         if (stopped != null) {
             reading.failed(Failure.STOPPED, stopped);
-        } else if (host.protocol.decidesByMajority()) {
+        } else if (host.protocol.at(state.level).decidesByMajority()) {
             reads.read(byLease, reading);
             host.wake(this);
         } else {

@@ -254,7 +254,7 @@ final class Window {
         Membership.Era era = state.membership.at(open.number);
         Slot.Place place =
                 new Slot.Place(replica.log, open.number, era.voters().size(), era.process(host.name, host.disk));
-        Slot process = new Slot(host.protocol, place, open, host.observer);
+        Slot process = new Slot(host.protocol.at(state.level), place, open, host.observer);
         open.process = process;
         touched = Math.max(touched, open.number);
         return process;

@@ -39,6 +39,14 @@ public final class SlotProtocol {
         this.paths = paths;
     }
 
+    private SlotProtocol(SlotProtocol same, FastPaths paths) {
+        this.protocol = same.protocol;
+        this.rounds = same.rounds;
+        this.pair = same.pair;
+        this.proposal = same.proposal;
+        this.paths = paths;
+    }
+
     private static @Nullable Constructor<?> pair(Protocol<?> protocol) {
         Class<?> input = Scope.of(protocol.type(), Batch.class).input().raw();
         List<RecordComponent> parts = input.isRecord() ? List.of(input.getRecordComponents()) : List.of();
@@ -105,12 +113,17 @@ public final class SlotProtocol {
 
     /** The same with the fast paths whose conditions the verifier has proved. */
     public SlotProtocol proved(int unsynced, boolean polls) {
-        return new SlotProtocol(protocol, proposal, new FastPaths(paths.direct(), paths.early(), unsynced, polls));
+        return new SlotProtocol(this, new FastPaths(paths.direct(), paths.early(), unsynced, polls));
     }
 
     /** The same with no other fast paths than these. */
     public SlotProtocol within(FastPaths others) {
-        return new SlotProtocol(protocol, proposal, paths.and(others));
+        return new SlotProtocol(this, paths.and(others));
+    }
+
+    /** The same in a log of this level. At 1 a member may run 0.4.0, which has no fast path for inputs of one value. */
+    public SlotProtocol at(int level) {
+        return level > 1 || pair != null ? this : new SlotProtocol(this, FastPaths.NONE);
     }
 
     public FastPaths paths() {
