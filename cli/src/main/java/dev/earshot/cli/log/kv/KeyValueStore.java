@@ -29,8 +29,9 @@ public final class KeyValueStore implements StateMachine {
      * @param bytes an estimate of the heap that it takes
      * @param firstDeadline after this millisecond a key expires
      * @param skew how many milliseconds the log's time is ahead of the date
+     * @param longest no value has been longer since this member started
      */
-    public record Usage(long keys, long expiring, long bytes, long firstDeadline, long skew) {}
+    public record Usage(long keys, long expiring, long bytes, long firstDeadline, long skew, int longest) {}
 
     private Keyspace keys = new Keyspace();
     private volatile Usage usage = keys.usage();
@@ -38,6 +39,20 @@ public final class KeyValueStore implements StateMachine {
     /** As of the last command. Any thread may ask. */
     public Usage usage() {
         return usage;
+    }
+
+    /** About the most bytes of values that the answer to a command of these operations can have. Any thread may ask. */
+    public int answerBytes(List<Operation> run) {
+        long values = 0;
+        for (Operation operation : run) {
+            values += switch (operation.kind()) {
+                case GET, MGET, GETDEL, GETEX -> operation.arguments().size();
+                case SET, SETIF -> operation.has(Operation.GET) ? 1 : 0;
+                case EXEC -> 2;
+                default -> 0;
+            };
+        }
+        return (int) Math.min(values * usage.longest(), ANSWER_BYTES + 2L * usage.longest());
     }
 
     /** Runs the operations until the answer is full. A read that does not fit is left for {@link #read}. */

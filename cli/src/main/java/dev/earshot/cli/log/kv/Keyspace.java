@@ -55,6 +55,7 @@ final class Keyspace {
     private long now;
     private long size;
     private long bytes;
+    private int longest;
     private long digest;
     /** Counts changes from the first operation of version 2 on. Until then it is 0, and the state is one of version 1. */
     private long revision;
@@ -93,7 +94,7 @@ final class Keyspace {
     }
 
     KeyValueStore.Usage usage() {
-        return new KeyValueStore.Usage(size, expiring.size(), bytes, firstDeadline(), skew);
+        return new KeyValueStore.Usage(size, expiring.size(), bytes, firstDeadline(), skew, longest);
     }
 
     /** Moves the time, and removes the keys that have expired. */
@@ -127,6 +128,7 @@ final class Keyspace {
     }
 
     private @Nullable Entry insert(Entry entry) {
+        longest = Math.max(longest, entry.value().length);
         Entry old = forget(writable(entry.key()).put(entry.key(), entry));
         count(entry, 1);
         if (entry.deadline() != NEVER) {

@@ -64,7 +64,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Client client;
     private final RequestReader reader;
     private final LongConsumer growth;
-    private final Semaphore listings;
+    private final Semaphore answers;
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private First first = First.ORDINARY;
 
@@ -77,12 +77,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private long held;
     private boolean inFlight;
     private boolean ending;
-    private boolean isListing;
+    private int reserved;
     private boolean hasAwaitedUpgrade;
 
     /** @param growth takes each change of {@link #held} */
-    Connection(DuplexChannel channel, Service service, Client client, Semaphore listings, LongConsumer growth) {
-        this.listings = listings;
+    Connection(DuplexChannel channel, Service service, Client client, Semaphore answers, LongConsumer growth) {
+        this.answers = answers;
         this.channel = channel;
         this.service = service;
         this.client = client;
@@ -253,11 +253,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
             writes |= operation.kind().writes();
             lists |= operation.kind().lists();
         }
-        isListing = lists && isAvailable(run.get(0)) && listings.tryAcquire();
+        int needed = lists
+                ? RespServer.ANSWER_BYTES / 2
+                : writes || first == First.DUE ? service.store().answerBytes(run) : 0;
+        reserved = needed > 0 && isAvailable(run.get(0)) && answers.tryAcquire(needed) ? needed : 0;
         if (!isAvailable(run.get(0))) {
             awaitUpgrade(run.get(0), hasAwaitedUpgrade ? 0 : UPGRADE_TRIES);
             hasAwaitedUpgrade = true;
-        } else if (lists && !isListing) {
+        } else if (reserved < needed) {
             channel.eventLoop().schedule(this::resume, RETRY_MILLIS, TimeUnit.MILLISECONDS);
         } else if (first == First.DUE || writes) {
             service.log()
@@ -309,9 +312,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void resume() {
-        if (isListing) {
-            isListing = false;
-            listings.release();
+        if (reserved > 0) {
+            answers.release(reserved);
+            reserved = 0;
         }
         inFlight = false;
         running = List.of();

@@ -44,8 +44,9 @@ public final class RespServer implements AutoCloseable {
     private static final int KEEP_ALIVE_SECONDS = 300;
 
     private static final int PROBES = 3;
-    /** The replies of KEYS and SCAN take memory before the budget counts them, so only so many run at once. */
-    private static final int LISTINGS = 2;
+    /** Requests wait while so many bytes of answers may be in flight, so that the log has to omit none. */
+    static final int ANSWER_BYTES =
+            (int) Math.max(4 << 20, Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64));
 
     private static final int SKEW_STEP_MILLIS = 1000;
 
@@ -55,7 +56,7 @@ public final class RespServer implements AutoCloseable {
     private final EventLoopGroup thread = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("earshot-resp", true), NioIoHandler.newFactory());
     private final Set<Connection> connections = new HashSet<>();
-    private final Semaphore listings = new Semaphore(LISTINGS);
+    private final Semaphore answers = new Semaphore(ANSWER_BYTES);
     private final Service service;
     private final Access access;
     private final Budget budget;
@@ -129,7 +130,7 @@ public final class RespServer implements AutoCloseable {
         }
         Client client = new Client(
                 service, access.password() == null ? null : access.password().getBytes(UTF_8), ++accepted);
-        Connection connection = new Connection(channel, service, client, listings, this::grown);
+        Connection connection = new Connection(channel, service, client, answers, this::grown);
         connections.add(connection);
         var deadline = thread.schedule(
                 () -> client.isAuthenticated() ? null : channel.close(), AUTH_SECONDS, TimeUnit.SECONDS);
