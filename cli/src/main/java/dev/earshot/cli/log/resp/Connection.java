@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +63,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Client client;
     private final RequestReader reader;
     private final LongConsumer growth;
-    private final Semaphore answers;
+    private final Allowance answers;
     private final ArrayDeque<Queued> queue = new ArrayDeque<>();
     private First first = First.ORDINARY;
 
@@ -81,7 +80,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private boolean hasAwaitedUpgrade;
 
     /** @param growth takes each change of {@link #held} */
-    Connection(DuplexChannel channel, Service service, Client client, Semaphore answers, LongConsumer growth) {
+    Connection(DuplexChannel channel, Service service, Client client, Allowance answers, LongConsumer growth) {
         this.answers = answers;
         this.channel = channel;
         this.service = service;
@@ -253,16 +252,22 @@ final class Connection extends ChannelInboundHandlerAdapter {
             writes |= operation.kind().writes();
             lists |= operation.kind().lists();
         }
-        int needed = lists
-                ? RespServer.ANSWER_BYTES / 2
-                : writes || first == First.DUE ? service.store().answerBytes(run) : 0;
-        reserved = needed > 0 && isAvailable(run.get(0)) && answers.tryAcquire(needed) ? needed : 0;
+        boolean isCommand = writes || first == First.DUE;
         if (!isAvailable(run.get(0))) {
             awaitUpgrade(run.get(0), hasAwaitedUpgrade ? 0 : UPGRADE_TRIES);
             hasAwaitedUpgrade = true;
-        } else if (reserved < needed) {
-            channel.eventLoop().schedule(this::resume, RETRY_MILLIS, TimeUnit.MILLISECONDS);
-        } else if (first == First.DUE || writes) {
+            return;
+        }
+        reserved = lists ? Allowance.BYTES / 2 : isCommand ? service.store().answerBytes(run) : 0;
+        if (reserved == 0 || answers.take(reserved, () -> channel.eventLoop().execute(() -> ask(run, isCommand)))) {
+            ask(run, isCommand);
+        }
+    }
+
+    private void ask(List<Operation> run, boolean isCommand) {
+        if (!channel.isOpen()) {
+            resume();
+        } else if (isCommand) {
             service.log()
                     .append(CommandFormat.command(run))
                     .whenCompleteAsync(

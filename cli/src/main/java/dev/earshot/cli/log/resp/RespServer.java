@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;
 
@@ -44,9 +43,6 @@ public final class RespServer implements AutoCloseable {
     private static final int KEEP_ALIVE_SECONDS = 300;
 
     private static final int PROBES = 3;
-    /** Requests wait while so many bytes of answers may be in flight, so that the log has to omit none. */
-    static final int ANSWER_BYTES =
-            (int) Math.max(4 << 20, Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64));
 
     private static final int SKEW_STEP_MILLIS = 1000;
 
@@ -56,7 +52,7 @@ public final class RespServer implements AutoCloseable {
     private final EventLoopGroup thread = new MultiThreadIoEventLoopGroup(
             1, new DefaultThreadFactory("earshot-resp", true), NioIoHandler.newFactory());
     private final Set<Connection> connections = new HashSet<>();
-    private final Semaphore answers = new Semaphore(ANSWER_BYTES);
+    private final Allowance answers = new Allowance();
     private final Service service;
     private final Access access;
     private final Budget budget;

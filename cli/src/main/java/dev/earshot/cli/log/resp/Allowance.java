@@ -1,0 +1,33 @@
+package dev.earshot.cli.log.resp;
+
+import java.util.ArrayDeque;
+
+/** The bytes of the answers that may be in flight, so that the log has to omit none. Requests get them in turn. */
+final class Allowance {
+    static final int BYTES =
+            (int) Math.max(4 << 20, Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64));
+
+    private record Waiting(int bytes, Runnable then) {}
+
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private int free = BYTES;
+
+    /** Takes the bytes and says so, or else takes them later and then calls back. */
+    synchronized boolean take(int bytes, Runnable later) {
+        if (!waiting.isEmpty() || bytes > free) {
+            waiting.add(new Waiting(bytes, later));
+            return false;
+        }
+        free -= bytes;
+        return true;
+    }
+
+    synchronized void release(int bytes) {
+        free += bytes;
+        while (!waiting.isEmpty() && waiting.getFirst().bytes() <= free) {
+            Waiting next = waiting.removeFirst();
+            free -= next.bytes();
+            next.then().run();
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dev.earshot.cli.log.resp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AllowanceTest {
+    @Test
+    void a_small_request_does_not_overtake_a_large_one_that_waits() {
+        Allowance allowance = new Allowance();
+        List<String> served = new ArrayList<>();
+
+        assertThat(allowance.take(10, () -> served.add("first"))).isTrue();
+        assertThat(allowance.take(Allowance.BYTES, () -> served.add("large"))).isFalse();
+        assertThat(allowance.take(1, () -> served.add("small"))).isFalse();
+        allowance.release(10);
+        assertThat(served).containsExactly("large");
+        allowance.release(Allowance.BYTES);
+        assertThat(served).containsExactly("large", "small");
+    }
+}
