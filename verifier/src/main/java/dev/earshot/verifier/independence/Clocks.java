@@ -1,6 +1,7 @@
 package dev.earshot.verifier.independence;
 
 import dev.earshot.specs.api.Internal;
+import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.transition.Layout;
@@ -83,7 +84,13 @@ public record Clocks(
                 parts[i] = moved(parts[i], part(layout, i), change);
             }
         }
-        return Parts.like(value, parts);
+        Object made = Parts.like(value, parts);
+        for (int i = 0; made instanceof Record && i < parts.length; i++) {
+            if (Content.differ(Parts.of(made)[i], parts[i])) {
+                throw new IllegalArgumentException("the constructor of a record changes what it is given");
+            }
+        }
+        return made;
     }
 
     private static Layout part(Layout whole, int index) {

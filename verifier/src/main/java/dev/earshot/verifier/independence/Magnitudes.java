@@ -81,6 +81,9 @@ final class Magnitudes {
         return system.rounds().stream()
                 .flatMap(round -> round.operators().stream())
                 .filter(operator -> operator.function().result() == Sort.INT)
+                // a choice gives an element, of which its key says nothing
+                .filter(operator ->
+                        operator.kind() != MailboxOperator.Kind.ANY && operator.kind() != MailboxOperator.Kind.ARG_MAX)
                 .toList();
     }
 

@@ -193,6 +193,10 @@ final class PhaseUse {
         round.coins().forEach(coin -> check(coin.when()));
         for (MailboxOperator operator : round.operators()) {
             Stream.of(operator.member(), operator.rank(), operator.key()).forEach(this::check);
+            // the relation does not show whether a hash code depends on the phase
+            require(
+                    MailboxOperator.Tie.of(operator) != MailboxOperator.Tie.UNKNOWN,
+                    "depends on the order of a hash table");
             require(isPlain(operator.rank()), "uses a phase as a rank");
             if (operator.key().sort() == Sort.INT) {
                 compare(operator.key(), operator.key(), 0);

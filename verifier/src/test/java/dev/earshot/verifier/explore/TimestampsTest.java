@@ -197,6 +197,18 @@ class TimestampsTest {
                         "if (t < Integer.MAX_VALUE) t = 2 * t + 1",
                         "t + 1 < t && phase() == 100",
                         "16 is read only on"),
+                List.of(
+                        "Set<Integer> s = new HashSet<>(Set.of(5000))",
+                        "0",
+                        "for (int v : s) { flag = v == phase(); break; }",
+                        "false",
+                        "17 compares a phase"),
+                List.of(
+                        "int t",
+                        "t",
+                        "{ Set<Integer> s = new HashSet<>(); s.add(phase()); s.add(phase() + 1); for (int v : s) { flag = v == phase(); break; } }",
+                        "false",
+                        "16 depends on the order of a hash table"),
                 List.of("int t", "t", "t++", "phase() == 3", "17 may raise t without a bound"),
                 List.of("int t", "t", "t = phase()", "t % 2 == 0", "16 divides a timestamp"),
                 List.of("int t", "t", "t = flag ? phase() : t + 1", "in.isEmpty() || !flag", "17 stores"),
@@ -215,5 +227,17 @@ class TimestampsTest {
             assertThat(((Exploration.NotRefuted) found).limits().get(0))
                     .contains("P" + i + ".java:" + parts.get(i).get(4));
         }
+    }
+
+    @Test
+    void a_record_that_its_constructor_changes_is_not_moved_in_time() throws Exception {
+        Protocol<?> protocol = compiled(List.of(List.of(
+                        "record L(int at, int left) { L { left = left > 1 ? 1 : 0; } } L t = new L(0, 0)",
+                        "t.at()",
+                        "t = new L(phase(), 2)",
+                        "t.left() == 1")))
+                .get(0);
+
+        assertThat(Explorer.explore(protocol, ExplorationOptions.of(2))).isInstanceOf(Exploration.NotRefuted.class);
     }
 }
