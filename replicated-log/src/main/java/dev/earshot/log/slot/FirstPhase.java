@@ -5,7 +5,6 @@ import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.ProcessHost;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -67,7 +66,7 @@ final class FirstPhase {
             deaf.update(nothing);
             restarted.update(nothing);
         }
-        return Arrays.deepEquals(protocol.state(deaf), protocol.state(restarted));
+        return protocol.haveEqualStates(deaf, restarted);
     }
 
     private static Outbox.Outgoing<Object> sent(ProcessHost<?> process, int n) {

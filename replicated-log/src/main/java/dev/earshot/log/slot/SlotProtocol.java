@@ -15,6 +15,8 @@ import dev.earshot.specs.types.Scope;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.TypeVariable;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -30,6 +32,7 @@ public final class SlotProtocol {
 
     private final int proposal;
     private final FastPaths paths;
+    private @Nullable ReferenceCodecs<Batch> comparing;
 
     private SlotProtocol(Protocol<?> protocol, int proposal, FastPaths paths) {
         this.protocol = protocol;
@@ -174,6 +177,14 @@ public final class SlotProtocol {
     boolean isImplied(int round, int stored) {
         int first = round - round % rounds + rounds - paths.unsynced();
         return round >= first && stored >= first;
+    }
+
+    /** Compares them as they would be stored, since a user's {@code equals} may ignore a part. */
+    synchronized boolean haveEqualStates(ProcessHost<?> one, ProcessHost<?> other) {
+        ReferenceCodecs<Batch> codecs = comparing == null ? codecs() : comparing;
+        comparing = codecs;
+        List<Batch> values = new ArrayList<>();
+        return Arrays.equals(codecs.writeState(state(one), values), codecs.writeState(state(other), values));
     }
 
     ProcessHost<?> process(int n, int self) {

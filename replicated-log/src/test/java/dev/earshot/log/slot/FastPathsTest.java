@@ -190,6 +190,28 @@ class FastPathsTest {
         }
     }
 
+    record Loose<V>(Optional<V> value) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Loose<?>;
+        }
+
+        @Override
+        public int hashCode() {
+            return 0;
+        }
+    }
+
+    static final class HidesItsValue<V> extends Base<V> {
+        Loose<V> kept = new Loose<>(Optional.empty());
+
+        @Override
+        void proposed(Mailbox<V> in) {
+            kept = new Loose<>(own);
+            own = Optional.empty();
+        }
+    }
+
     private static SlotProtocol slots(Class<?> type) {
         return SlotProtocol.of(Protocol.of(type, Map.of()));
     }
@@ -204,6 +226,7 @@ class FastPathsTest {
     void proposals_are_direct_if_the_leader_speaks_first_and_early_if_it_forgets_them() {
         assertThat(slots(Base.class).paths()).hasToString("direct proposals, early proposals");
         assertThat(slots(KeepsItsValue.class).paths()).hasToString("direct proposals");
+        assertThat(slots(HidesItsValue.class).paths()).hasToString("direct proposals");
         assertThat(slots(AllSpeak.class).paths()).hasToString("none");
     }
 
