@@ -30,6 +30,7 @@ class LogAdmissionTest {
                     }
                     static final class Claims<V> implements Specification<Own<V>> {
                         public void specify(Spec<Own<V>> spec) {
+                            spec.given("equal inputs", g -> g.forAll(p -> g.forAll(q -> p.x.equals(q.x))));
                             spec.property("agreement", Consensus.agreement());
                             spec.step("irrevocability", Consensus.irrevocability());
                         }

@@ -5,8 +5,10 @@ import dev.earshot.cli.report.Exit;
 import dev.earshot.cli.verify.Vetting;
 import dev.earshot.log.slot.SlotProtocol;
 import dev.earshot.protocols.Catalog;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.variation.DecisionFacts;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -26,9 +28,9 @@ public final class Admission {
     public Optional<SlotProtocol> admit(Console console, Protocol<?> protocol, boolean hasStore)
             throws InterruptedException {
         SlotProtocol slots = SlotProtocol.of(protocol);
-        Exit verdict = isProvedInTheBuild(protocol) ? Exit.HOLDS : Exit.UNDECIDED;
+        Exit verdict = protocol.spec().given().isEmpty() && isProvedInTheBuild(protocol) ? Exit.HOLDS : Exit.UNDECIDED;
         try {
-            verdict = verdict == Exit.HOLDS ? verdict : Vetting.verify(console, protocol);
+            verdict = verdict == Exit.HOLDS ? verdict : Vetting.verify(console, forAllInputs(console, protocol));
             if (verdict == Exit.HOLDS) {
                 return Optional.of(DecisionFacts.of(protocol)
                         .map(facts -> slots.proved(facts.repeatableRounds(), facts.needsMajority(slots.earlyRound())))
@@ -51,6 +53,16 @@ public final class Admission {
                                     + ", so members may disagree and lose writes; earshot verify says why");
         }
         return Optional.of(slots);
+    }
+
+    private static <P extends RoundProcess<?, ?>> Protocol<P> forAllInputs(Console console, Protocol<P> protocol) {
+        List<String> given =
+                protocol.spec().given().stream().map(it -> it.name()).toList();
+        if (given.isEmpty()) {
+            return protocol;
+        }
+        console.err().println("note: a log has any inputs, so " + protocol.name() + " is verified without " + given);
+        return protocol.withClaims(spec -> spec.include(protocol.spec(), name -> !given.contains(name)));
     }
 
     private static boolean isProvedInTheBuild(Protocol<?> protocol) {
