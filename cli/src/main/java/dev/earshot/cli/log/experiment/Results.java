@@ -129,13 +129,15 @@ final class Results {
                 .interval(0.5);
     }
 
-    /** A line for each run. Protocols are named by their classes, so no cell needs quotes. */
+    /** A line for each run of the default and the named protocols. Names of classes need no quotes. */
     String csv() {
         StringBuilder text = new StringBuilder("protocol,seed");
         for (Metric metric : Metric.values()) {
             text.append(',').append(metric.column);
         }
-        runs.forEach((protocol, rows) -> rows.forEach(row -> {
+        Map<String, List<Row>> named = new LinkedHashMap<>(runs);
+        runs.keySet().stream().skip(1).filter(row -> !likes.containsKey(row)).forEach(named::remove);
+        named.forEach((protocol, rows) -> rows.forEach(row -> {
             text.append('\n').append(protocol).append(',').append(row.seed());
             row.measured().values().forEach(value -> text.append(',').append(number(value, STORED_DIGITS)));
         }));
