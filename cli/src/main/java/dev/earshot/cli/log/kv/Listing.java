@@ -1,6 +1,7 @@
 package dev.earshot.cli.log.kv;
 
 import java.io.ByteArrayOutputStream;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,7 +18,8 @@ final class Listing {
 
     private final Keyspace keys;
     private final Glob pattern;
-    private final ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+    private final List<List<String>> buckets = new ArrayList<>();
+    private long bytes;
     private int found;
 
     Listing(Keyspace keys, String pattern) {
@@ -58,15 +60,43 @@ final class Listing {
                 matching.add(key);
             }
         }
-        if (!keys.effort.isExhausted()) {
+        if (!matching.isEmpty() && !keys.effort.isExhausted()) {
             // the order of a hash table depends on its history, which differs after a restore
             Collections.sort(matching);
-            matching.forEach(key -> Reply.bulk(key).parts().forEach(encoded::writeBytes));
+            buckets.add(matching);
+            matching.forEach(key -> bytes += Reply.bulk(key).size());
             found += matching.size();
         }
     }
 
+    /** A bucket is encoded when it is sent, so a reply that proves too large is never built. */
     private Reply matches() {
-        return Reply.joined("*" + found, List.of(Reply.of(encoded.toByteArray())));
+        byte[] header = Reply.line("*" + found).parts().get(0);
+        return new Reply(new Parts(header, buckets), header.length + bytes);
+    }
+
+    private static final class Parts extends AbstractList<byte[]> {
+        private final byte[] header;
+        private final List<List<String>> buckets;
+
+        Parts(byte[] header, List<List<String>> buckets) {
+            this.header = header;
+            this.buckets = buckets;
+        }
+
+        @Override
+        public int size() {
+            return 1 + buckets.size();
+        }
+
+        @Override
+        public byte[] get(int index) {
+            if (index == 0) {
+                return header;
+            }
+            ByteArrayOutputStream encoded = new ByteArrayOutputStream();
+            buckets.get(index - 1).forEach(key -> Reply.bulk(key).parts().forEach(encoded::writeBytes));
+            return encoded.toByteArray();
+        }
     }
 }

@@ -105,18 +105,40 @@ public record Reply(List<byte[]> parts, long size) {
         if (type() != '*') {
             return isNil() ? NULL : this;
         }
-        byte[] all = bytes();
+        // a part is whole tokens, or lies within the string that an earlier one announces
+        List<byte[]> converted = new ArrayList<>();
+        long length = 0;
+        int start = 0;
+        for (byte[] part : parts) {
+            int end = start;
+            boolean hasNil = false;
+            for (; end < part.length; end = afterToken(part, end)) {
+                hasNil |= isNilAt(part, end);
+            }
+            byte[] next = hasNil ? withNulls(part) : part;
+            converted.add(next);
+            length += next.length;
+            start = end - part.length;
+        }
+        return new Reply(converted, length);
+    }
+
+    private static boolean isNilAt(byte[] all, int at) {
+        return (all[at] == '$' || all[at] == '*') && all[at + 1] == '-';
+    }
+
+    private static byte[] withNulls(byte[] all) {
         ByteArrayOutputStream out = new ByteArrayOutputStream(all.length);
         for (int at = 0; at < all.length; ) {
             int next = afterToken(all, at);
-            if ((all[at] == '$' || all[at] == '*') && all[at + 1] == '-') {
-                at += 2;
-                all[at] = '_';
+            if (isNilAt(all, at)) {
+                out.writeBytes(NULL.parts.get(0));
+            } else {
+                out.write(all, at, next - at);
             }
-            out.write(all, at, next - at);
             at = next;
         }
-        return of(out.toByteArray());
+        return out.toByteArray();
     }
 
     private byte[] bytes() {

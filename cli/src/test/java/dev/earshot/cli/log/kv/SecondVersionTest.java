@@ -139,6 +139,27 @@ class SecondVersionTest {
     }
 
     @Test
+    void a_listing_is_encoded_in_small_parts_and_outlasts_its_keys() {
+        fill("k", 500);
+        Reply listing = store.read(List.of(operation(Kind.KEYS, 0, "*")), 0).get(0);
+        apply(FLUSH);
+
+        assertThat(listing.parts()).allMatch(part -> part.length < 100);
+        assertThat(listing.inResp3().size()).isEqualTo(listing.size());
+        assertThat(listing.elements()).hasSize(500);
+    }
+
+    @Test
+    void a_reply_in_resp3_shares_its_values() {
+        byte[] likeNil = {'$', '-', '1', '\r', '\n'};
+        Reply reply = Reply.array(List.of(Reply.bulk(likeNil), Reply.NIL, Reply.bulk(""), Reply.NIL))
+                .inResp3();
+
+        assertThat(reply.parts()).anyMatch(part -> part == likeNil);
+        assertThat(reply.elements()).extracting(Reply::size).containsExactly(11L, 3L, 6L, 3L);
+    }
+
+    @Test
     void a_scan_finds_each_lasting_key_once_while_others_come() {
         fill("k", 500);
         List<String> found = new ArrayList<>();
