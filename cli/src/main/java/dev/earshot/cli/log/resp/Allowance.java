@@ -2,7 +2,10 @@ package dev.earshot.cli.log.resp;
 
 import java.util.ArrayDeque;
 
-/** The bytes of the answers that may be in flight, so that the log has to omit none. Requests get them in turn. */
+/**
+ * The bytes of answers and new values that may be in flight, so that the log omits no answer and the store stays near
+ * its limit. Requests get them in turn.
+ */
 final class Allowance {
     static final int BYTES =
             (int) Math.max(4 << 20, Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64));

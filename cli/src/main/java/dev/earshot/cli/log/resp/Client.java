@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Client {
     private static final String FULL = "OOM command not allowed when used memory > 'maxmemory'.";
 
+    private static final String DISCARDED = "EXECABORT Transaction discarded because of: ";
     private static final Step OK = Step.reply(Reply.OK);
 
     private static final Step WRONG_PASSWORD =
@@ -35,7 +36,7 @@ final class Client {
     private boolean authenticated;
     private Transaction transaction = new Transaction();
     private boolean speaksResp3;
-    private @Nullable String name;
+    private Reply name = Reply.NIL;
 
     Client(Service service, byte @Nullable [] password, long id) {
         this.service = service;
@@ -52,9 +53,9 @@ final class Client {
         return speaksResp3;
     }
 
-    /** The bytes of what it has watched and queued. */
+    /** The bytes of its name, and of what it has watched and queued. */
     long held() {
-        return transaction.held();
+        return name.size() + transaction.held();
     }
 
     Step interpret(RequestReader.Request request) {
@@ -103,7 +104,7 @@ final class Client {
     }
 
     private Step discarded(String why) {
-        return ending(Step.error("EXECABORT Transaction discarded because of: " + why));
+        return ending(Step.error(DISCARDED + why));
     }
 
     private Step ending(Step step) {
@@ -123,11 +124,7 @@ final class Client {
     private Step authorised(String command, byte[] spelt, List<byte[]> arguments) {
         Step data = DataCommands.parse(command, arguments);
         if (data != null) {
-            return data instanceof Step.Stored stored
-                            && stored.operation().kind().grows()
-                            && isFull()
-                    ? Step.refusal(FULL)
-                    : data;
+            return data instanceof Step.Stored stored && stored.grows() && isFull() ? Step.refusal(FULL) : data;
         }
         int count = arguments.size();
         return switch (command) {
@@ -147,7 +144,13 @@ final class Client {
         };
     }
 
-    private boolean isFull() {
+    /** The error for a request that would add to a store that has filled since it was read; otherwise null. */
+    @Nullable
+    Reply lateRefusal(Step.Stored step) {
+        return isFull() && step.grows() ? Reply.error(step instanceof Transaction ? DISCARDED + FULL : FULL) : null;
+    }
+
+    boolean isFull() {
         return service.store().usage().bytes() > service.maxBytes();
     }
 
@@ -181,7 +184,7 @@ final class Client {
                 count != 1
                         ? Step.wrongArity(both)
                         : isName(arguments.get(0)) ? new Step.Local(() -> rename(arguments.get(0))) : BAD_NAME;
-            case "client|getname" -> count == 0 ? new Step.Local(() -> Reply.bulk(name)) : Step.wrongArity(both);
+            case "client|getname" -> count == 0 ? new Step.Local(() -> name) : Step.wrongArity(both);
             case "client|id" -> count == 0 ? Step.reply(Reply.integer(id)) : Step.wrongArity(both);
             default ->
                 Step.refusal("ERR unknown subcommand '" + quoted(words.get(0), QUOTED) + "'. Try "
@@ -230,7 +233,7 @@ final class Client {
     }
 
     private Reply rename(byte[] word) {
-        name = word.length == 0 ? null : new String(word, ISO_8859_1);
+        name = word.length == 0 ? Reply.NIL : Reply.bulk(word);
         return Reply.OK;
     }
 

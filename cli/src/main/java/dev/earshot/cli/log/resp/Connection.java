@@ -39,6 +39,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** About what a word of a request takes on the heap beyond its weight. */
     private static final int WORD_BYTES = 32;
 
+    /** The same once it is a key or a value in the store. */
+    private static final int STORED_WORD_BYTES = 80;
+
+    /** A run that adds less to the store needs no allowance, since the connections are limited. */
+    private static final int SMALL_GROWTH = 1 << 12;
+
     private static final int RETRY_MILLIS = 10;
     private static final int LINGER_SECONDS = 2;
     private static final int UPGRADE_MILLIS = 200;
@@ -48,6 +54,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
             "it needs Earshot 0.5.0 at every member; upgrade and start the others, or remove them";
 
     private record Queued(Step step, int weight, int words) {}
+
+    /** @param added about the most bytes that they add to the store */
+    private record Run(List<Operation> operations, int added) {}
 
     /** What the last answer has shown about the first request in the queue. */
     private enum First {
@@ -172,8 +181,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private void proceed() {
         while (!inFlight && !queue.isEmpty() && unsent < UNSENT_BYTES) {
-            if (queue.getFirst().step() instanceof Step.Stored) {
-                submit(nextRun());
+            if (queue.getFirst().step() instanceof Step.Stored stored) {
+                Reply refusal = client.lateRefusal(stored);
+                if (refusal == null) {
+                    submit(nextRun());
+                } else {
+                    send(List.of(refusal));
+                }
             } else {
                 send(List.of());
             }
@@ -189,9 +203,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         growth.accept(change);
     }
 
-    private List<Operation> nextRun() {
+    private Run nextRun() {
         List<Operation> run = new ArrayList<>();
         long weight = 0;
+        int added = 0;
         for (Queued next : queue) {
             weight += next.weight();
             if (!run.isEmpty() && (weight > RUN_BYTES || first == First.LARGE)) {
@@ -202,13 +217,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
                     break;
                 }
                 Operation operation = stored.operation();
-                if (!run.isEmpty() && !isAvailable(operation)) {
+                if (!run.isEmpty() && (!isAvailable(operation) || client.lateRefusal(stored) != null)) {
                     break;
                 }
                 run.add(operation);
+                added += stored.grows() ? next.weight() + STORED_WORD_BYTES * next.words() : 0;
             }
         }
-        return run;
+        return new Run(run, added);
     }
 
     private boolean isAvailable(Operation operation) {
@@ -243,7 +259,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
                         channel.eventLoop());
     }
 
-    private void submit(List<Operation> run) {
+    private void submit(Run next) {
+        List<Operation> run = next.operations();
+        int added = next.added();
         inFlight = true;
         running = run;
         boolean writes = false;
@@ -259,8 +277,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         reserved = lists ? Allowance.BYTES / 2 : isCommand ? service.store().answerBytes(run) : 0;
-        if (reserved == 0 || answers.take(reserved, () -> channel.eventLoop().execute(() -> ask(run, isCommand)))) {
+        reserved = Math.min(Allowance.BYTES, reserved + (added < SMALL_GROWTH ? 0 : added));
+        if (reserved == 0
+                || answers.take(reserved, () -> channel.eventLoop().execute(() -> allowed(added > 0, isCommand)))) {
             ask(run, isCommand);
+        }
+    }
+
+    private void allowed(boolean grows, boolean isCommand) {
+        if (grows && client.isFull()) {
+            resume();
+        } else {
+            ask(running, isCommand);
         }
     }
 

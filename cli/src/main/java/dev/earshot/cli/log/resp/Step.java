@@ -26,6 +26,11 @@ sealed interface Step {
             return reply;
         }
 
+        /** Whether it can make the store larger. */
+        default boolean grows() {
+            return operation().kind().grows();
+        }
+
         /** The bytes of earlier requests that the operation holds. */
         default int weight() {
             return 0;

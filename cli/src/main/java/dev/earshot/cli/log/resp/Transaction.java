@@ -114,11 +114,9 @@ final class Transaction implements Step.Stored {
         words += request.words().size();
     }
 
-    /** Whether a queued command can make the store larger. */
-    boolean grows() {
-        return queued.stream()
-                .anyMatch(step -> step instanceof Step.Stored stored
-                        && stored.operation().kind().grows());
+    @Override
+    public boolean grows() {
+        return queued.stream().anyMatch(step -> step instanceof Step.Stored stored && stored.grows());
     }
 
     Step execution() {

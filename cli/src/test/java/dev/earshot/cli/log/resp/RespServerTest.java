@@ -221,6 +221,23 @@ class RespServerTest {
     }
 
     @Test
+    void writes_that_wait_while_the_store_fills_are_refused() throws IOException {
+        Wire wire = served.connect(served.serve(served.service(0, Read.LINEARIZABLE, Clock.systemUTC(), 100)));
+
+        assertThat(wire.ask("SET a 1", "WATCH a", "MULTI", "SET b 1", "EXEC", "DBSIZE", "SET c 1", "DEL a b c"))
+                .endsWith(":1", "-OOM command not allowed when used memory > 'maxmemory'.", ":1");
+    }
+
+    @Test
+    void names_count_in_the_budget() throws IOException {
+        Wire wire = served.connect(
+                served.own(new RespServer(served.service(0), Served.OPEN, new RespServer.Budget(2, 9000))));
+        assertThat(wire.ask("CLIENT SETNAME " + "n".repeat(5000))).containsExactly("+OK");
+
+        assertThatThrownBy(() -> wire.ask("EXISTS " + "k".repeat(5000))).isInstanceOf(IOException.class);
+    }
+
+    @Test
     void short_words_count_by_the_heap_that_they_take() throws IOException {
         RespServer server = served.own(new RespServer(served.service(0), Served.OPEN, new RespServer.Budget(2, 4000)));
         Wire wire = served.connect(server);
