@@ -61,8 +61,7 @@ public final class Workers implements AutoCloseable {
         this.told = told;
     }
 
-    /** A solver that hangs can be abandoned. */
-    /** A thread that has not started, and does not keep the JVM alive. */
+    /** A thread that has not started. It does not keep the JVM alive, so a solver that hangs can be abandoned. */
     public static Thread daemon(Runnable task) {
         Thread thread = new Thread(task, "earshot-verifier");
         thread.setDaemon(true);
