@@ -72,14 +72,15 @@ final class Scarcity {
                     Check.MEMORY,
                     () -> answers.size() + " answers have " + bytes + " bytes");
         }
+        if (world.scenario.durable() && world.oneIn(2)) {
+            leader.crash();
+            leader.start();
+            requireFew(leader, "has replayed");
+        }
         world.run(2 * TIMEOUT);
         new Recovery(world, workload).run();
         requireFew(follower, "has fetched");
-        if (world.scenario.durable()) {
-            leader.crash();
-            new Recovery(world, workload).run();
-            requireFew(leader, "has replayed");
-        }
+
         world.count(Event.MEMORY_CHECKED);
     }
 
