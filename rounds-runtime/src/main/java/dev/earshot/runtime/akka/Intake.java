@@ -4,6 +4,7 @@ import dev.earshot.specs.RoundProcess;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -24,8 +25,8 @@ final class Intake<P extends RoundProcess<?, ?>> {
     private long[] over = new long[16];
 
     private int overCount;
-    /** The number of parts that were handed over, and that some member has not started. */
-    private int handed;
+    /** The parts that were handed over, and that some member has not started. */
+    private final Deque<Proposal<P>[]> handed = new ArrayDeque<>();
 
     /** For n members, and parts of at most so many instances. */
     Intake(int n, int most, Consumer<Proposals<P>> everybody) {
@@ -37,7 +38,7 @@ final class Intake<P extends RoundProcess<?, ?>> {
     /** The instance starts after all that were added before. */
     synchronized void add(Proposal<P> instance) {
         waiting.addLast(instance);
-        if (handed == 0) {
+        if (handed.isEmpty()) {
             handNext();
         }
     }
@@ -57,8 +58,14 @@ final class Intake<P extends RoundProcess<?, ?>> {
         }
     }
 
+    /** The instances that were handed over, and that some member has not started. */
+    synchronized List<Proposal<P>> unstarted() {
+        return handed.stream().flatMap(Arrays::stream).toList();
+    }
+
     private synchronized void started() {
-        if (--handed == 0 && !waiting.isEmpty()) {
+        handed.removeFirst();
+        if (handed.isEmpty() && !waiting.isEmpty()) {
             handNext();
         }
     }
@@ -71,7 +78,7 @@ final class Intake<P extends RoundProcess<?, ?>> {
         }
         long[] ended = Arrays.copyOf(over, overCount);
         overCount = 0;
-        handed++;
+        handed.addLast(part);
         everybody.accept(new Proposals<>(n, part, ended, whenStarted));
     }
 }

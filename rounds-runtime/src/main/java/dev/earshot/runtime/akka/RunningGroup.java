@@ -15,8 +15,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -42,6 +45,7 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
     private final AtomicReference<Looked> looked = new AtomicReference<>(Looked.NOTHING);
     private final Object proposing = new Object();
     private final Intake<P> intake;
+    private final Set<CompletableFuture<ProcessStatus>> questions = ConcurrentHashMap.newKeySet();
     private final CrashDetector detector;
     /** Null for never. */
     private final Duration suspectAfter;
@@ -272,7 +276,11 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
         for (int p = 0; p < n; p++) {
             CompletableFuture<ProcessStatus> answer = new CompletableFuture<>();
             answers.add(answer);
-            mailboxes.tell(p, (member, now) -> answer.complete(status(member)));
+            questions.add(answer);
+            mailboxes.tell(p, (member, now) -> {
+                answer.complete(status(member));
+                questions.remove(answer);
+            });
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> answers.stream().map(CompletableFuture::join).toList());
@@ -298,12 +306,26 @@ final class RunningGroup<P extends RoundProcess<?, ?>, O> {
                 mailboxes.everybody((member, now) -> member.crash());
                 // whatever was proposed before has been cancelled when all have answered
                 inspect().whenComplete((all, thrown) -> actors.terminate());
-                actors.terminated().whenComplete((done, thrown) -> ended.complete(null));
+                actors.terminated().whenComplete((done, thrown) -> {
+                    ended.complete(null);
+                    cancelUnread();
+                });
             }
         }
         if (ownsSystem && !mailboxes.isOwnThread()) {
             ended.join();
         }
+    }
+
+    /** A system that ends without coordinated shutdown stops the actors before they have read their mail. */
+    private void cancelUnread() {
+        CancellationException reason = new CancellationException("the group's actor system has terminated");
+        for (Proposal<P> proposal : intake.unstarted()) {
+            if (proposal instanceof Pending<?, ?> pending) {
+                pending.decisions().completeExceptionally(reason);
+            }
+        }
+        questions.forEach(answer -> answer.completeExceptionally(reason));
     }
 
     int alarms() {
