@@ -12,10 +12,15 @@ import dev.earshot.runtime.typed.MemberBehavior.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The streams that read a member's decisions, each with a bounded backlog. */
 final class DecisionStreams<O> {
-    record Subscribe<I, O>(BoundedSourceQueue<Decision<O>> queue, CompletableFuture<Done> ended)
+    private static final int LONGEST_RETRY_SECONDS = 32;
+
+    /** Sent until it is taken, since a supervisor's stash or a bounded mailbox may drop it. */
+    record Subscribe<I, O>(BoundedSourceQueue<Decision<O>> queue, CompletableFuture<Done> ended, AtomicBoolean taken)
             implements Command<I, O> {}
 
     /** The retained decisions with which a stream starts enlarge its buffer. */
@@ -40,9 +45,18 @@ final class DecisionStreams<O> {
         return Source.<Decision<O>>queue(Integer.MAX_VALUE)
                 .watch(Adapter.toClassic(member))
                 .watchTermination((queue, ended) -> {
-                    member.tell(new Subscribe<>(queue, ended.toCompletableFuture()));
+                    var stream = new Subscribe<I, O>(queue, ended.toCompletableFuture(), new AtomicBoolean());
+                    subscribe(member, stream, 1);
                     return NotUsed.notUsed();
                 });
+    }
+
+    private static <I, O> void subscribe(ActorRef<Command<I, O>> member, Subscribe<I, O> stream, int seconds) {
+        if (!stream.taken().get() && !stream.ended().isDone()) {
+            member.tell(stream);
+            CompletableFuture.delayedExecutor(seconds, TimeUnit.SECONDS, Runnable::run)
+                    .execute(() -> subscribe(member, stream, Math.min(2 * seconds, LONGEST_RETRY_SECONDS)));
+        }
     }
 
     void add(Subscribe<?, O> stream, List<Decision<O>> retained) {

@@ -156,6 +156,10 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
             if (e instanceof CompletionException && e.getCause() instanceof RuntimeException cause) {
                 throw cause;
             }
+            if (e instanceof StackOverflowError || e instanceof LinkageError) {
+                // Akka would terminate the application's system
+                throw new IllegalStateException(setup.name() + " has failed: " + e, e);
+            }
             throw e;
         }
     }
@@ -165,6 +169,9 @@ final class RunningMember<I, O, P extends RoundProcess<?, ?>> implements Ports {
     }
 
     private void accept(Command<I, O> command) {
+        if (command instanceof Subscribe<I, O> stream && stream.taken().getAndSet(true)) {
+            return;
+        }
         if (unanswered.size() >= mostOpen) {
             MemberMailbox.fail(command, busy());
         } else if (command instanceof Propose && streams.isBehind()) {
