@@ -185,6 +185,25 @@ class LogAdminTest {
 
     @Test
     @Tag("medium")
+    void a_second_new_group_from_one_log_stops_when_it_meets_the_first() throws IOException {
+        Path backup = write();
+        recover("p1");
+        setAside("p0", "p2");
+        admin("p0").restore(backup);
+
+        try (LocalGroup group = group()) {
+            ReplicatedLog<Journal> survivor = group.host(1).open("a", new Journal());
+            Logs.awaitSeat(group.host(2).open("a", new Journal()));
+            Logs.append(survivor, "!");
+
+            assertThat(Logs.failure(group.host(0).open("a", new Journal()).stopped()))
+                    .hasMessageContaining("is in another group that was restored or recovered from the same log");
+            assertThat(Logs.text(survivor)).isEqualTo("xy!");
+        }
+    }
+
+    @Test
+    @Tag("medium")
     void a_refused_recovery_changes_nothing() throws IOException {
         write();
         try (LocalGroup group = group()) {

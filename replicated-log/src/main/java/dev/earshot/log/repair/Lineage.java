@@ -12,6 +12,11 @@ public final class Lineage {
         return (((lineage >>> RANDOM_BITS) + 1) << RANDOM_BITS) | (random >>> (Long.SIZE - RANDOM_BITS)) | 1;
     }
 
+    /** Whether two different ones were made from the same, so that neither replaces the other. */
+    public static boolean areRivals(long one, long other) {
+        return one >>> RANDOM_BITS == other >>> RANDOM_BITS;
+    }
+
     /** Whether the first descends from the second. Unrelated ones pass with a probability of 2^-34. */
     public static boolean replaces(long later, long earlier) {
         long generations = (later >>> RANDOM_BITS) - (earlier >>> RANDOM_BITS);

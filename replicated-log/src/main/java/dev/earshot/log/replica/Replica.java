@@ -358,7 +358,7 @@ public final class Replica {
         Peer from = peers.get(contact.name);
         host.wake(this);
         if (packet.lineage() != 0 && state.lineage != 0 && packet.lineage() != state.lineage) {
-            meetStranger(from, packet.lineage());
+            meetStranger(from, packet);
             progress.absent(from);
             return false;
         }
@@ -384,7 +384,8 @@ public final class Replica {
         return true;
     }
 
-    private void meetStranger(Peer from, long lineage) {
+    private void meetStranger(Peer from, Packet packet) {
+        long lineage = packet.lineage();
         if (Lineage.replaces(lineage, state.lineage)) {
             halt(
                     new Halt(
@@ -393,11 +394,30 @@ public final class Replica {
         } else if (Lineage.replaces(state.lineage, lineage)) {
             warn(from.name() + " is refused, because it has a folder of the group that this one replaces");
             progress.tell(from);
+        } else if (Lineage.areRivals(lineage, state.lineage) && isMostlyJoining()) {
+            halt(
+                    new Halt(
+                            from.name()
+                                    + " is in another group that was restored or recovered from the same log; stop all members, keep all folders, rename those of the group that is to end, and start again"));
         } else {
+            if (Lineage.areRivals(lineage, state.lineage)
+                    && packet.messages().stream()
+                            .anyMatch(it -> it instanceof Message.Status status && status.asks())) {
+                progress.tell(from);
+            }
             warn(
                     from.name()
                             + " has another log of this name, which was founded apart; keep both folders, since each may be the last copy of its log; stop the member whose log is to end, and rename its folder");
         }
+    }
+
+    /** Whether the voters are no majority of those who will vote, so that a rival group can serve beside them. */
+    private boolean isMostlyJoining() {
+        Membership.Era era = state.membership.latest();
+        return era.config().seats().stream()
+                        .filter(seat -> seat.role() == Seat.Role.JOINING)
+                        .count()
+                >= era.voters().size();
     }
 
     private void warn(String line) {
