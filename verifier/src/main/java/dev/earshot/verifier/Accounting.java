@@ -44,6 +44,7 @@ public final class Accounting {
             this.inferred = inferred;
             this.asked = Set.copyOf(asked);
             this.nothingClaimed = stated.isEmpty() ? Wording.nothingClaimed(protocol) : "";
+            inferred.ifPresent(it -> rounds.putAll(it.rounds()));
             stated.forEach(claim -> rounds.put(claim.name(), Wording.rounds(protocol.spec(), claim.name())));
         }
 

@@ -146,7 +146,7 @@ final class Job<P extends RoundProcess<?, ?>> {
                         doubt(opinion)
                                 .map(why -> unproved(verdicts.claims(), why))
                                 .orElse(verdicts.claims()),
-                        inferred(verdicts)),
+                        inferred(verdicts, system)),
                 ReportNotes.joined(List.of(
                         reading.notes(),
                         RoutineInvariants.notes(system),
@@ -161,11 +161,14 @@ final class Job<P extends RoundProcess<?, ?>> {
                 Duration.ofNanos(System.nanoTime() - start));
     }
 
-    private Optional<Inferred> inferred(Verdicts verdicts) {
+    private Optional<Inferred> inferred(Verdicts verdicts, TransitionSystem system) {
         return verdicts.lemmas().isEmpty() && verdicts.open().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Inferred(
-                        verdicts.lemmas().statements(), verdicts.open(), withoutInference(protocol, claims, setup)));
+                        verdicts.lemmas().statements(),
+                        verdicts.lemmas().rounds(system),
+                        verdicts.open(),
+                        withoutInference(protocol, claims, setup)));
     }
 
     /** Static, so that a report holds on to no solver. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * All that a verification takes from the search for invariants, in a form that can be stored. It can only add to what
@@ -62,6 +63,19 @@ record Lemmas(List<Invariant> invariants, List<Step> steps, List<String> stateme
 
     boolean isEmpty() {
         return invariants.isEmpty() && steps.isEmpty();
+    }
+
+    /** For each invariant that does not hold at all rounds, where it does, as in {@code after Vote}. */
+    Map<String, String> rounds(TransitionSystem system) {
+        int count = system.rounds().size();
+        return invariants.stream()
+                .filter(it -> it.at().size() < count)
+                .collect(Collectors.toMap(
+                        Invariant::name,
+                        it -> system.rounds().stream()
+                                .filter(round -> it.at().containsKey((round.index() + 1) % count))
+                                .map(round -> round.name())
+                                .collect(Collectors.joining(" and ", "after ", ""))));
     }
 
     /** The invariants as claims. */
