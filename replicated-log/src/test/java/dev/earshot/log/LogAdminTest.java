@@ -125,7 +125,7 @@ class LogAdminTest {
         LogAdmin.Report before = LogAdmin.check(folder.resolve("p1"));
 
         assertThat(recover("p1").toString())
-                .contains("warning: " + file, "recovered up to index 2; later writes may be missing");
+                .contains("warning: " + file, "recovered up to index 2 in slot ", "; later writes may be missing");
 
         assertThat(before.isSound()).isFalse();
         assertThat(LogAdmin.check(folder.resolve("p1.old-1"))).hasToString(before.toString());

@@ -61,7 +61,10 @@ final class LogStatusCommand extends GroupQuestion {
                 .map(column -> Objects.toString(member.get(column), "-"))
                 .toList()));
         String text = (members.isEmpty() ? "the log is not founded yet; that needs all members up\n" : Table.of(rows))
-                + (status.isLeader() ? "" : "no leader answers; this is the view of " + status.member() + "\n")
+                + (status.isLeader()
+                        ? ""
+                        : status.leader().map(it -> it + " has not answered").orElse("no leader answers")
+                                + "; this is the view of " + status.member() + "\n")
                 + status.stopped()
                         .map(why -> status.member() + " has stopped: " + why + "\n")
                         .orElse("");

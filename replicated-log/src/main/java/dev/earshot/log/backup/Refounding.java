@@ -143,7 +143,7 @@ public final class Refounding {
         long committed = state.index();
         values.putAll(chosen);
         apply(values, state);
-        lines.add("log " + log + ": recovered up to index " + state.index()
+        lines.add("log " + log + ": recovered up to index " + state.index() + " in slot " + state.slot()
                 + "; later writes may be missing, although the old group has acknowledged them");
         if (state.index() > committed) {
             lines.add("log " + log + ": the writes after index " + committed
