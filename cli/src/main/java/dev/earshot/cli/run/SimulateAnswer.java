@@ -49,7 +49,8 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         }
         if (undecided > 0) {
             text.append("  undecided: " + Words.count(undecided, "run") + " left a live process undecided after "
-                    + setting.texts().get(Key.LIMIT) + " of virtual time; try a longer --limit or another --timeout\n");
+                    + setting.texts().get(Key.LIMIT) + " of virtual time; try a longer --limit or another --timeout,"
+                    + " or override enough() where a round needs more messages than it waits for\n");
         }
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));
         return RunAnswer.account(
