@@ -105,7 +105,14 @@ final class Machine {
 
     Store openStore(Member by) {
         Store store = world.scenario.durable()
-                ? DiskStore.open(volume, name, IDENTITY, world.random::nextLong, by::syncLater, by::wake, SEGMENT_BYTES)
+                ? DiskStore.open(
+                        volume,
+                        name,
+                        IDENTITY,
+                        world.random::nextLong,
+                        by::syncLater,
+                        by::wake,
+                        Scarcity.isOfMemory(world.scenario) ? 8 * SEGMENT_BYTES : SEGMENT_BYTES)
                 : new MemoryStore(world.random.nextLong() | 1);
         disk = store.disk();
         return store;

@@ -23,11 +23,16 @@ final class Scarcity {
         operator = world.anyOf(world.operators);
     }
 
+    /** Such a run needs large segments, or those would bound the replay. */
+    static boolean isOfMemory(Scenario scenario) {
+        return scenario.plot() != Scenario.Plot.SWARM && scenario.settings().memory() == MEMORY;
+    }
+
     static void strike(World world, Workload workload) {
         if (world.scenario.plot() == Scenario.Plot.SWARM || world.scenario.algorithm() != Algorithm.SLOT_PAXOS) {
             return;
         }
-        if (world.scenario.settings().memory() == MEMORY) {
+        if (isOfMemory(world.scenario)) {
             new Scarcity(world, workload).exhaustMemory();
         } else if (world.scenario.settings().patience() >= 8 * TIMEOUT) {
             new Scarcity(world, workload).slowLinks();
