@@ -20,7 +20,7 @@ choose_options() {
   command=${1:-}
   collector=collector young=young-generation compiler=quick-compiler inlining=inlining
   yield_to_user
-  [ "$command" = verify ] || young=
+  case $command in verify | log) ;; *) young= ;; esac
   case $command in
     # where code of ours runs long, not the solver, the optimising compiler is worth what it costs
     run | sample | node | propose | worker | log) compiler= ;;
