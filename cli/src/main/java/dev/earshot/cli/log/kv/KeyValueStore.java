@@ -29,7 +29,7 @@ public final class KeyValueStore implements StateMachine {
      * @param bytes an estimate of the heap that it takes
      * @param firstDeadline after this millisecond a key expires
      * @param skew how many milliseconds the log's time is ahead of the date
-     * @param longest no value has been longer since this member started
+     * @param longest no value is longer, and one has half of it
      */
     public record Usage(long keys, long expiring, long bytes, long firstDeadline, long skew, int longest) {}
 

@@ -10,6 +10,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
@@ -55,7 +56,11 @@ final class Keyspace {
     private long now;
     private long size;
     private long bytes;
-    private int longest;
+
+    /** How many values have lengths of so many bits, and a bit for each count that is positive. */
+    private final long[] byLength = new long[Integer.SIZE];
+
+    private int lengths;
     private long digest;
     /** Counts changes from the first operation of version 2 on. Until then it is 0, and the state is one of version 1. */
     private long revision;
@@ -94,7 +99,13 @@ final class Keyspace {
     }
 
     KeyValueStore.Usage usage() {
-        return new KeyValueStore.Usage(size, expiring.size(), bytes, firstDeadline(), skew, longest);
+        return new KeyValueStore.Usage(
+                size,
+                expiring.size(),
+                bytes,
+                firstDeadline(),
+                skew,
+                Math.min(KeyValueStore.VALUE_BYTES, Integer.highestOneBit(lengths)));
     }
 
     /** Moves the time, and removes the keys that have expired. */
@@ -128,7 +139,7 @@ final class Keyspace {
     }
 
     private @Nullable Entry insert(Entry entry) {
-        longest = Math.max(longest, entry.value().length);
+
         Entry old = forget(writable(entry.key()).put(entry.key(), entry));
         count(entry, 1);
         if (entry.deadline() != NEVER) {
@@ -157,6 +168,8 @@ final class Keyspace {
             expiring.clear();
             size = 0;
             bytes = 0;
+            lengths = 0;
+            Arrays.fill(byLength, 0);
             digest = 0;
             deletions.forgetThrough(nextRevision());
         }
@@ -210,6 +223,9 @@ final class Keyspace {
 
     private void count(Entry entry, long sign) {
         size += sign;
+        int bits = Integer.SIZE - Integer.numberOfLeadingZeros(entry.value().length);
+        byLength[bits] += sign;
+        lengths = byLength[bits] > 0 ? lengths | (1 << bits) : lengths & ~(1 << bits);
         bytes += sign * (OVERHEAD + entry.key().length() + entry.value().length);
         digest += sign * entry.hash();
     }

@@ -208,4 +208,13 @@ class SecondVersionTest {
                 random.nextLong() >> random.nextInt(64),
                 words.toArray(String[]::new));
     }
+
+    @Test
+    void the_bound_on_values_falls_with_the_longest() {
+        Keyspace keys = new Keyspace();
+        keys.put("a", new byte[1000], Keyspace.NEVER);
+        assertThat(keys.usage().longest()).isEqualTo(1024);
+        keys.put("a", new byte[3], Keyspace.NEVER);
+        assertThat(keys.usage().longest()).isEqualTo(4);
+    }
 }
