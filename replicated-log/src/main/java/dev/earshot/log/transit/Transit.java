@@ -104,6 +104,7 @@ public final class Transit {
             if (each.getValue().echo() > echo) {
                 return;
             }
+            waitedSince(each.getValue().at() + settings.retry(), now);
             // a member that fetches after the answer does need them again
             Class<?> kind = each.getKey().kind();
             if (isSlow(now) && kind != Message.Piece.class && kind != Message.Decided.class) {
