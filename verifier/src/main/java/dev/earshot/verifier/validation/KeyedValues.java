@@ -110,7 +110,7 @@ final class KeyedValues {
                 ? indices(values.apply(keyed.extent(), Map.of()))
                 : tuples(reading, variables.stream().map(Var::sort).toList())) {
             BiFunction<Term, Map<Var, Value>, Value> there = (term, inner) -> {
-                Map<Var, Value> all = binding(variables, key);
+                Map<Var, Value> all = new HashMap<>(binding(variables, key));
                 all.putAll(inner);
                 return values.apply(term, all);
             };
