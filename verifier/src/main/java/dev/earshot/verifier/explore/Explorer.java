@@ -153,14 +153,7 @@ public final class Explorer {
         for (int i = 0; i < setup.claims().size(); i++) {
             results.add(result(done, setup.claims().get(i), findings.depth(i)));
             if (results.get(i).outcome() == ClaimResult.Outcome.REFUTED) {
-                int claim = i;
-                results.set(
-                        i,
-                        refuted(
-                                refutations,
-                                results.get(i),
-                                counterexamples,
-                                it -> it.ofClaim(claim, findings.depth(claim))));
+                results.set(i, refuted(results.get(i), refutations.ofClaim(i, findings.depth(i)), counterexamples));
             }
         }
         for (GoodPhaseSearch.Found<P> found : done.goodPhases()) {
@@ -202,7 +195,11 @@ public final class Explorer {
             ClaimResult result,
             List<Counterexample> counterexamples,
             Function<Refutations<P>, Counterexample> search) {
-        Optional<Counterexample> shown = refutations.shown(result.claim(), search);
+        return refuted(result, refutations.shown(result.claim(), search), counterexamples);
+    }
+
+    private static ClaimResult refuted(
+            ClaimResult result, Optional<Counterexample> shown, List<Counterexample> counterexamples) {
         shown.ifPresent(counterexamples::add);
         return shown.isPresent()
                 ? result

@@ -20,6 +20,7 @@ import dev.earshot.verifier.explore.state.SearchSpace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,16 +48,20 @@ final class Refutations<P extends RoundProcess<?, ?>> {
 
     /** What this search gives; empty if it takes longer, or more memory, than it may, which is noted. */
     <T> Optional<T> shown(String claim, Function<Refutations<P>, T> search) {
+        return attempt(search, why -> unshown.add(unshown(claim, why)));
+    }
+
+    private <T> Optional<T> attempt(Function<Refutations<P>, T> search, Consumer<String> givenUp) {
         try {
             return Optional.of(search.apply(this));
         } catch (Refinement need) {
             // the search did not ask a claim again once it was false
             kept = searches.and(kept, need);
-            return shown(claim, search);
+            return attempt(search, givenUp);
         } catch (BeyondLimits | Deadline.Passed e) {
-            unshown.add(unshown(claim, e.getMessage()));
+            givenUp.accept(e.getMessage());
         } catch (OutOfMemoryError e) {
-            unshown.add(unshown(claim, Searches.outOfMemory()));
+            givenUp.accept(Searches.outOfMemory());
         }
         return Optional.empty();
     }
@@ -70,9 +75,17 @@ final class Refutations<P extends RoundProcess<?, ?>> {
         return unshown;
     }
 
-    /** A run in which the claim with this index is false after this many rounds. */
-    Counterexample ofClaim(int claim, int rounds) {
-        return shown(setup.claims().get(claim).name(), rounds, against(claim, rounds));
+    /**
+     * A run in which the claim with this index is false after this many rounds. Empty if the search for it is given up,
+     * or if the finding was tentative and no run confirms it.
+     */
+    Optional<Counterexample> ofClaim(int claim, int rounds) {
+        String name = setup.claims().get(claim).name();
+        if (!done.search().isTentative(claim)) {
+            return shown(name, it -> shown(name, rounds, against(claim, rounds)));
+        }
+        return attempt(it -> against(claim, rounds).map(run -> shown(name, rounds, Optional.of(run))), why -> {})
+                .flatMap(found -> found);
     }
 
     /** A run whose code throws in the last of this many rounds. */

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.explore.search;
 
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.lockstep.Violation;
@@ -47,6 +48,8 @@ public final class Search<P extends RoundProcess<?, ?>> {
     private final List<SearchContext<P>> workers = new ArrayList<>();
     private final List<Long> byRound = new ArrayList<>();
     private boolean bounded;
+    /** The classes of initial states are known to be fine enough for so many rounds. */
+    private int stableRounds;
     /** States whose successors are all known. */
     private final AtomicLong followed = new AtomicLong();
 
@@ -97,10 +100,16 @@ public final class Search<P extends RoundProcess<?, ?>> {
                 return Optional.empty();
             }
             options.progress().accept(new ExplorationOptions.Progress(depth - 1, visited.size(), frontier.size()));
-            Optional<String> stopped = expand(frontier, depth, crew);
-            if (plan.classes() != null && !plan.classes().isStable()) {
-                throw new Refine();
+            Optional<String> stopped;
+            try {
+                stopped = expand(frontier, depth, crew);
+            } catch (ProtocolException e) {
+                // a claim may have been given an initial state of another run
+                requireStableClasses();
+                throw e;
             }
+            requireStableClasses();
+            stableRounds = depth;
             if (stopped.isPresent()) {
                 return stopped;
             }
@@ -108,6 +117,24 @@ public final class Search<P extends RoundProcess<?, ?>> {
                 return Optional.of("every claim asked for is decided");
             }
         }
+    }
+
+    private void requireStableClasses() {
+        if (plan.classes() != null && !plan.classes().isStable()) {
+            throw new Refine();
+        }
+    }
+
+    /**
+     * Whether the finding against the claim with this index may be spurious: the search stopped within that round,
+     * before it checked the classes of initial states.
+     */
+    public boolean isTentative(int claim) {
+        Claim<P> it = setup.claims().get(claim);
+        return plan.classes() != null
+                && it instanceof Claim.OfPair<P>
+                && it.kind() != Claim.Kind.STEP
+                && findings.depth(claim) > stableRounds;
     }
 
     /**
