@@ -78,13 +78,21 @@ final class Accidents {
         if (world.oneIn(2)) {
             workload.burst();
         }
+        awaitRepair();
+        new Recovery(world, workload).run();
+        // a deleted snapshot shows as a problem only once the store has listed it
+        if (!problems().isEmpty()) {
+            awaitRepair();
+        }
+        target.crash();
+        world.count(Event.REPAIRED_FROM_MEMORY);
+    }
+
+    private void awaitRepair() {
         world.check(
                 world.runUntil(() -> problems().isEmpty(), 12 * TIMEOUT),
                 Check.DURABILITY,
                 () -> target + " has not repaired " + problems());
-        new Recovery(world, workload).run();
-        target.crash();
-        world.count(Event.REPAIRED_FROM_MEMORY);
     }
 
     private List<String> problems() {
