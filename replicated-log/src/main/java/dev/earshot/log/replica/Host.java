@@ -53,6 +53,7 @@ public final class Host {
     final @Nullable SlotObserver observer;
     final ReferenceCodecs<Batch> codecs;
     final Batch takeover;
+    final boolean allowsLeases;
     final long disk;
     final long boot;
 
@@ -105,6 +106,7 @@ public final class Host {
         clocks = new Clocks(name, ports::now, ports::millis, ports::inform, settings.timeout());
         this.observer = observer;
         codecs = protocol.codecs();
+        allowsLeases = protocol.allowsLeases();
         tails = new Tail.Pool(settings.memory());
         takeover = Batch.takeover(name);
         disk = store.disk();

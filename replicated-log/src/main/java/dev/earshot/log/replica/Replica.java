@@ -112,7 +112,7 @@ public final class Replica {
         if (stopped != null) {
             reading.failed(Failure.STOPPED, stopped);
         } else if (host.protocol.at(state.level).decidesByMajority()) {
-            reads.read(byLease, reading);
+            reads.read(byLease && host.allowsLeases, reading);
             host.wake(this);
         } else {
             submit(new Barrier(this, reading));

@@ -43,6 +43,26 @@ final class FirstPhase {
         return group.stream().allMatch(it -> it.output().equals(Optional.of(sample(3)))) ? proposal : -1;
     }
 
+    /** Whether the others speak only to the leader, when all are heard. */
+    static boolean isStar(SlotProtocol protocol, int n) {
+        List<ProcessHost<?>> group = new ArrayList<>();
+        for (int p = 0; p < n; p++) {
+            group.add(protocol.process(n, p));
+            group.get(p).init(protocol.input(sample(0), sample(0)));
+        }
+        for (int round = 0; round < protocol.rounds(); round++) {
+            List<Outbox.Outgoing<Object>> sent =
+                    group.stream().map(it -> sent(it, n)).toList();
+            if (sent.stream().skip(1).anyMatch(out -> IntStream.range(1, n).anyMatch(to -> out.to(to) != null))) {
+                return false;
+            }
+            for (int p = 0; p < n; p++) {
+                group.get(p).update(received(sent, p));
+            }
+        }
+        return true;
+    }
+
     static Batch sample(int number) {
         return new Batch(number, 0, "", List.of());
     }

@@ -163,6 +163,15 @@ public final class SlotProtocol {
         return paths.polls();
     }
 
+    /** Who has promised a lease listens only to its holder, which would stall a protocol whose followers talk to each other. */
+    public boolean allowsLeases() {
+        return paths.polls()
+                && IntStream.rangeClosed(3, Limits.MEMBERS)
+                        .filter(n -> refuses(n).isEmpty())
+                        .limit(1)
+                        .anyMatch(n -> FirstPhase.isStar(this, n));
+    }
+
     /** Whether all processes must be offered the leader's input for it to be decided. */
     public boolean needsOffers() {
         return !paths.direct();

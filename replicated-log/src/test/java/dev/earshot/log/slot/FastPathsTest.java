@@ -231,6 +231,13 @@ class FastPathsTest {
     }
 
     @Test
+    void leases_need_followers_that_speak_only_to_the_leader() {
+        assertThat(Algorithm.values())
+                .filteredOn(it -> it.proved().allowsLeases())
+                .containsExactly(Algorithm.SLOT_PAXOS, Algorithm.LAST_VOTING);
+    }
+
+    @Test
     void each_proposal_is_checked_before_it_leaves_early() {
         SlotProtocol slots = slots(KeepsSomeValues.class);
 
