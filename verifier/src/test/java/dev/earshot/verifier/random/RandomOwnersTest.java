@@ -44,7 +44,7 @@ class RandomOwnersTest {
     @Tag("heavy")
     @Test
     void proofs_agree_with_explorations_and_runs() throws Exception {
-        int count = Integer.getInteger("seeds.count", 12);
+        int count = Integer.getInteger("seeds.count", 24);
         Campaign campaign =
                 new Campaign(new Engines(), folder).run(OwnerSource::subject, Long.getLong("seeds.first", 0), count);
 
