@@ -149,7 +149,10 @@ public record CodeFacts(
                 tellsSendersApart,
                 onlyPicks,
                 claimsChange,
-                read.picks() ? everything(protocol, claims, inputs).iteration().doubt() : Optional.empty());
+                read.picks()
+                        ? everything(protocol, claims, inputs).iteration().doubt()
+                        : PartialClaims.iteration(protocol, read.system().orElseThrow(), inputs)
+                                .flatMap(Iteration::doubt));
     }
 
     /** Whether a process may store a sum in a field. */

@@ -26,12 +26,18 @@ final class Iteration {
     private static final Set<String> HASHING = Set.of("toSet", "toMap", "groupingBy");
 
     private @Nullable String traversal;
+    private @Nullable String linkedTraversal;
+
+    /** Whether a set or map that may be a linked one takes over the order of another. */
+    private boolean fills;
+
+    private boolean isInClaim;
     private boolean salts;
     private boolean hashes;
     private boolean hasIdentities;
 
     /** A call of a method of the JDK. */
-    void called(Signature method, String where) {
+    void called(Signature method, String where, boolean byClaim) {
         String name = method.name();
         boolean isUnordered = UNORDERED.contains(method.owner());
         boolean isCollector = method.owner().equals("java/util/stream/Collectors");
@@ -44,9 +50,23 @@ final class Iteration {
         hashes |= (isUnordered && name.equals("<init>")) || (isCollector && HASHING.contains(name));
         String parameters = method.descriptor().substring(0, method.descriptor().indexOf(')') + 1);
         boolean takesOne = parameters.contains("Ljava/util/Collection;") || parameters.contains("Ljava/util/Map;");
-        if (traversal == null && (isUnordered ? TRAVERSING.contains(name) : takesOne)) {
-            traversal = where;
+        boolean addsAll = name.equals("addAll") || name.equals("putAll");
+        boolean mayFillList = addsAll && method.owner().equals("java/util/Collection");
+        boolean traverses = isUnordered ? TRAVERSING.contains(name) || mayFillList : takesOne;
+        boolean traversesLinked = method.owner().startsWith("java/util/LinkedHash") && TRAVERSING.contains(name);
+        fills |= addsAll;
+        isInClaim |= byClaim && (traverses || traversesLinked);
+        if (traversesLinked) {
+            linkedTraversal = where;
         }
+        if (traversal == null && (traverses || fills)) {
+            traversal = traverses ? where : linkedTraversal;
+        }
+    }
+
+    /** Whether a claim may go through a set or map. */
+    boolean isInClaim() {
+        return isInClaim;
     }
 
     /** Objects of this class exist. */

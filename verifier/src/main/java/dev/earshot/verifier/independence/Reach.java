@@ -350,7 +350,7 @@ final class Reach {
     /** A method is called, or given to be called. */
     void invoke(Signature method, Because because, String where) {
         if (Jdk.owns(method.owner())) {
-            iteration.called(method, where);
+            iteration.called(method, where, because == Because.OF_CLAIM);
             if (iteration.hashes()) {
                 call("hashCode", "()I", Because.GIVEN);
             }

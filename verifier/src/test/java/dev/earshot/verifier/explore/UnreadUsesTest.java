@@ -1,6 +1,7 @@
 package dev.earshot.verifier.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
@@ -17,7 +18,10 @@ import dev.earshot.verifier.explore.answer.FairCycle;
 import dev.earshot.verifier.explore.question.ExplorationOptions;
 import dev.earshot.verifier.explore.question.Fairness;
 import dev.earshot.verifier.explore.question.Goal;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,6 +97,91 @@ class UnreadUsesTest {
     void nor_is_code_that_throws_in_some_jvms() {
         assertThat(Explorer.explore(Protocol.of(BySalt::new), ALONE.withRounds(1)))
                 .isInstanceOf(Exploration.NotRefuted.class);
+    }
+
+    static final class Relinks extends Idle {
+        Optional<Boolean> vote = Optional.empty();
+
+        @Override
+        void step() {
+            LinkedHashSet<Integer> open = new LinkedHashSet<>();
+            Set<Integer> into = open;
+            into.addAll(new HashSet<>(List.of(phase(), phase() + 1)));
+            flag = open.stream().anyMatch(it -> it == phase() || vote.get());
+        }
+    }
+
+    static final class Lists extends Idle {
+        Optional<Boolean> vote = Optional.empty();
+
+        @Override
+        void step() {
+            List<Integer> open = new ArrayList<>();
+            Collection<Integer> into = open;
+            into.addAll(new HashSet<>(List.of(phase(), phase() + 1)));
+            flag = open.stream().anyMatch(it -> it == phase() || vote.get());
+        }
+    }
+
+    @Test
+    void a_copy_that_is_filled_through_an_interface_has_the_order_of_the_hash_table() {
+        assertThat(List.of(Protocol.of(Relinks::new), Protocol.of(Lists::new)))
+                .allSatisfy(each -> assertThat(Explorer.explore(each, ALONE.withRounds(32)))
+                        .isInstanceOf(Exploration.Refuted.class));
+    }
+
+    static final class ClaimByPhase extends Idle {
+        Optional<Boolean> vote = Optional.empty();
+
+        static Protocol<ClaimByPhase> protocol() {
+            return Protocol.of(ClaimByPhase::new)
+                    .withClaims(spec -> spec.property(
+                            "open",
+                            g -> g.forAll(p -> new HashSet<>(List.of(g.phase(), g.phase() + 1))
+                                    .stream().anyMatch(it -> it == g.phase() || p.vote.get()))));
+        }
+    }
+
+    @Test
+    void a_claim_that_throws_in_some_order_of_a_hash_table_does_not_hold() {
+        Protocol<?> protocol = ClaimByPhase.protocol();
+
+        assertThat(Explorer.explore(protocol, ALONE)).isInstanceOf(Exploration.NotRefuted.class);
+        assertThatThrownBy(() -> Explorer.explore(protocol, ALONE.withRounds(32)))
+                .hasMessageContaining("threw NoSuchElementException");
+    }
+
+    /** The vote stays, so that the test has one result in all JVMs. The relation does not show that it stays. */
+    static final class ClaimBySalt extends Idle {
+        Optional<Boolean> vote = Optional.of(false);
+
+        static Protocol<ClaimBySalt> protocol() {
+            return Protocol.of(ClaimBySalt::new)
+                    .withClaims(spec -> spec.property(
+                            "open", g -> g.forAll(p -> Set.of(1, 2).stream().anyMatch(it -> it == 1 || p.vote.get()))));
+        }
+    }
+
+    @Test
+    void nor_does_a_claim_that_may_throw_in_some_jvms() {
+        assertThat(Explorer.explore(ClaimBySalt.protocol(), ALONE)).isInstanceOf(Exploration.NotRefuted.class);
+    }
+
+    static final class ClaimWithoutLoop extends Idle {
+        Optional<Boolean> vote = Optional.of(true);
+
+        @Override
+        void step() {
+            flag = Set.of(1, 2).stream().anyMatch(it -> it == phase());
+        }
+    }
+
+    @Test
+    void a_claim_that_goes_through_processes_alone_does_not_depend_on_hash_tables() {
+        Protocol<?> protocol = Protocol.of(ClaimWithoutLoop::new)
+                .withClaims(spec -> spec.property("voted", g -> g.forAll(p -> p.vote.get())));
+
+        assertThat(Explorer.explore(protocol, ALONE)).isInstanceOf(Exploration.Holds.class);
     }
 
     record Ballot(int number) {
