@@ -32,6 +32,13 @@ class RandomProtocolsTest {
         assertAgreement(Subject::typed, 0, 8);
     }
 
+    @Tag("medium")
+    @Test
+    void inference_survives_a_field_at_the_end_of_the_range_of_long() throws Exception {
+        assertThat(new Campaign(new Engines(), folder).run(Subject::typed, 526, 1).failures)
+                .isEmpty();
+    }
+
     @Tag("slow")
     @Test
     void the_engines_agree_on_protocols_whose_claims_mirror_their_code() throws Exception {

@@ -219,6 +219,10 @@ public final class Search {
             } catch (Budget.Spent e) {
                 failed.add(obligation);
                 ending = ending == Ending.PROVED ? Ending.EXHAUSTED : ending;
+            } catch (ArithmeticException e) {
+                // candidates are evaluated in long, which a counterexample can exceed
+                failed.add(obligation);
+                ending = ending == Ending.PROVED ? Ending.STUCK : ending;
             } catch (Examples.Refuted e) {
                 return Ending.REFUTED;
             }
