@@ -12,14 +12,16 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The replay alone catches faults that are planted in the log's source, also in runs whose members still agree. */
 class PlantedFaultsTest {
-    private static final int MOST_RUNS = 2000;
+    private static final int MOST_RUNS = 10_000;
 
     enum Fault {
+        /** It bypasses the slot's own assertion, which would stop the log first. */
         MESSAGE_COUNTED_IN_ANOTHER_ROUND(
-                "SLOT_PAXOS",
-                "slot/Slot",
-                "catchUp(said.round())",
-                "(catchUp(said.round()) || (process.round() - said.round()) % protocol.rounds() == 0)"),
+                "SLOT_PAXOS", "slot/Slot", "if (decision == null && catchUp(said.round()))", """
+                if (decision == null && !catchUp(said.round()) && (process.round() - said.round()) % protocol.rounds() == 0) {
+                    inbox.put(from, said.payload());
+                    run(false);
+                } else if (decision == null && catchUp(said.round()))"""),
         VOTE_SENT_BEFORE_ITS_SYNC(
                 "SLOT_PAXOS",
                 "slot/Slot",
