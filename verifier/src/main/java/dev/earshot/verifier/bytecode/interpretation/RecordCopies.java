@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Engines copy a record with mutable parts by its canonical constructor, which must accept its own result unchanged. */
 @NullMarked
@@ -31,7 +32,8 @@ final class RecordCopies {
                 Arrays.stream(made.type().getRecordComponents())
                         .map(it -> Type.getType(it.getType()))
                         .toArray(Type[]::new));
-        if (call.descriptor().equals(canonical) && holdsItsArguments(call, made)) {
+        boolean isRepeated = call.descriptor().equals(canonical) && holdsItsArguments(call, made);
+        if (isRepeated && callsOnlySuper(call, made)) {
             return;
         }
         Machine machine = call.machine();
@@ -53,7 +55,12 @@ final class RecordCopies {
             machine.target = target;
         }
         again.defined.forEach(each -> conditions.add(each.condition()));
-        boolean isRead = !machine.refusals.forget(refused) && again.operators.isEmpty();
+        boolean isRefused = machine.refusals.forget(refused);
+        if (isRepeated && !isRefused && !conditions.contains(Literal.FALSE)) {
+            // equal content passes the same checks, but an immutable copy rejects even a change without effect
+            return;
+        }
+        boolean isRead = !isRefused && again.operators.isEmpty();
         target.require(
                 Definedness.Kind.MODELLED,
                 isRead ? Terms.and(conditions) : Literal.FALSE,
@@ -73,6 +80,12 @@ final class RecordCopies {
                         && choice.cases().stream().anyMatch(it -> isCopied(it.content())))
                 || (datum instanceof Datum.Product product
                         && product.components().stream().anyMatch(RecordCopies::isCopied));
+    }
+
+    private static boolean callsOnlySuper(Call call, Datum.Product made) {
+        var constructor = call.machine().files.constructor(made.type(), call.descriptor());
+        return Arrays.stream(constructor.method().instructions.toArray())
+                .noneMatch(it -> it instanceof MethodInsnNode called && !called.owner.equals("java/lang/Record"));
     }
 
     /** The call has the heap from before the constructor ran. */

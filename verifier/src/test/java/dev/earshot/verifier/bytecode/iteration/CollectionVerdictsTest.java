@@ -41,7 +41,7 @@ class CollectionVerdictsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(strings = {"Clamped", "Copied", "Checked"})
+    @ValueSource(strings = {"Clamped", "Copied", "Checked", "Frozen", "Wrapped"})
     void a_record_with_mutable_parts_must_survive_its_copy(String name) throws ClassNotFoundException {
         only_the_program_without_a_fault_is_proved(name);
     }
