@@ -2,6 +2,7 @@ package dev.earshot.verifier.validation;
 
 import dev.earshot.specs.loading.RoundNames;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.values.Uncopyable;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
@@ -105,6 +106,7 @@ final class Compared {
             }
         }
         if (thrown != null && broken == null && defined.stream().noneMatch(Compared::rangesOverIntegers)) {
+            Uncopyable.rethrow(thrown);
             throw new AssertionError(
                     context(what + " threw " + thrown + ", but all that must be defined is, as read: " + defined),
                     thrown);
