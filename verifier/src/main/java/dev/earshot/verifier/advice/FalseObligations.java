@@ -206,6 +206,13 @@ final class FalseObligations {
             next += ": the violation depends on " + Texts.joined(fields)
                     + (silent.isEmpty() ? "" : ", and no premise about that state mentions " + Texts.joined(silent));
         }
+        if (open.kind() == Obligation.Kind.DEFINED
+                && step.flatMap(Trace::violation).map(Violation::where).isPresent()) {
+            // no search looks for runs in which a claim throws, so the state may even be initial
+            return new Step(
+                    "it throws in a state that the invariants allow",
+                    "guard the operation in the claim; or, if no run starts in or reaches such a state, " + next);
+        }
         return new Step(
                 "it does not follow from the invariants"
                         + (open.kind() == Obligation.Kind.LINK

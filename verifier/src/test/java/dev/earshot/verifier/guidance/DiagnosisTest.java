@@ -122,6 +122,14 @@ class DiagnosisTest {
     }
 
     @Test
+    void a_claim_that_throws_is_told_to_guard_the_operation() {
+        Report report = withoutInference(spec ->
+                spec.property("shown", g -> g.forAll(p -> List.of(1).get(p.shown - 1) > 0)));
+
+        assertThat(next(claim(report, "every operation is defined"))).startsWith("guard the operation in the claim");
+    }
+
+    @Test
     void only_the_fields_on_which_the_violation_depends_are_named() {
         ClaimReport claim = claim(withoutInference(DiagnosisTest::fewShown), "few shown");
 
