@@ -94,8 +94,9 @@ final class ReportPage {
                     "muted");
         }
         paragraph(
-                "Every claim of an algorithm was watched at the lock-step cuts of every simulated run"
+                "Safety claims were monitored at the lock-step cuts of every simulated run"
                         + (broken == 0 ? "; none was false. " : ". ")
+                        + "Reachable claims were not checked, and termination only where its good rounds occurred. "
                         + "A latency lasts from the proposal of an instance until the last process that is up has a result;"
                         + " an undecided one is longer than any. Latencies and throughput are over all instances after any warm-up."
                         + " Bars and brackets are 95 % confidence intervals, with the run as the unit.",
