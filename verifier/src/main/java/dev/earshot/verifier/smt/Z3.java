@@ -130,10 +130,18 @@ final class Z3 {
         open.forEach(context -> {
             synchronized (context) {
                 if (open.contains(context)) {
-                    context.interrupt();
+                    interrupt(context);
                 }
             }
         });
+    }
+
+    private static void interrupt(Context context) {
+        try {
+            context.interrupt();
+        } catch (Z3Exception ofAnotherCall) {
+            // the binding reports the context's last error, which the interrupted thread may just have set
+        }
     }
 
     boolean isCancelled() {
@@ -169,7 +177,7 @@ final class Z3 {
         AtomicBoolean late = new AtomicBoolean();
         Runnable stop = () -> {
             late.set(true);
-            context.interrupt();
+            interrupt(context);
         };
         Optional<Status> status;
         try {

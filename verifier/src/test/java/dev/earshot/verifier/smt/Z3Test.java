@@ -128,4 +128,19 @@ class Z3Test {
 
         assertThat(solver.unlessCancelled("unknown", hit)).isEqualTo("unknown");
     }
+
+    @Test
+    void cancelling_ignores_the_error_of_another_call_in_the_context() {
+        Z3 cancelled = new Z3();
+        Context context = cancelled.opened();
+        try {
+            assertThatThrownBy(() -> context.mkInt("no number")).isInstanceOf(Z3Exception.class);
+
+            cancelled.cancel();
+
+            assertThat(cancelled.isCancelled()).isTrue();
+        } finally {
+            cancelled.close(context);
+        }
+    }
 }
