@@ -85,8 +85,9 @@ class PreviousLogReleaseTest {
             members.add(serve(OWN, "new", p));
             awaitWrites(members);
             try (Wire wire = new Wire(members.get(2).port())) {
-                // a member of 0.4.0 would stop at this command, and its client would then get no answers
-                assertThat(wire.ask("GETDEL none").get(0)).containsAnyOf("$-1", "at every member");
+                // both releases have format 2, so a mixed group refuses none of its commands
+                assertThat(wire.ask("MULTI", "SET taken " + p, "GETDEL taken", "EXEC"))
+                        .containsExactly("+OK", "+QUEUED", "+QUEUED", "*2 +OK $1 " + p);
             }
             awaitWrites(members);
         }
