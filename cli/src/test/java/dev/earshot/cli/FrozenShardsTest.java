@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files of the format earshot-shard/1, written by releases, merge as they did there. They are never edited. */
+/** Shard files that releases wrote merge as they did there. They are never edited. */
 class FrozenShardsTest {
     private static final Path RELEASE = Repository.root().resolve("cli/src/test/resources/releases/0.2.0");
     private static final Path OF_ANOTHER_BUILD = Repository.root().resolve("cli/src/test/golden/shard-1");
@@ -90,9 +90,11 @@ class FrozenShardsTest {
         assertThat(merged.err()).startsWith(NOTE);
     }
 
-    @Test
-    void those_of_a_compiled_protocol_under_loss_merge_to_the_result_that_their_release_gave() throws IOException {
-        Path frozen = RELEASE.resolveSibling("0.4.0/shards/simulate");
+    @ParameterizedTest
+    @ValueSource(strings = {"0.4.0", "0.5.0"})
+    void those_of_a_simulation_under_loss_merge_to_the_result_that_their_release_gave(String release)
+            throws IOException {
+        Path frozen = RELEASE.resolveSibling(release + "/shards/simulate");
         copy(frozen);
 
         assertAsReleased(frozen, ran(folder, MERGE));

@@ -11,7 +11,6 @@ import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.lockstep.Protocol;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,8 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 
 /** The groups of three whose journals are frozen, as WriteJournals.java ran them. */
 enum FrozenGroup {
@@ -63,17 +60,12 @@ enum FrozenGroup {
 
     /** Unpacks its folder, with the journals of this format. */
     Path unpack(int format, Path into) throws IOException {
-        Path archive = (format == 1 ? Release.SECOND : Release.THIRD).file("journals.zip");
-        try (ZipFile zip = new ZipFile(archive.toFile())) {
-            for (ZipEntry entry : zip.stream().toList()) {
-                if (entry.getName().startsWith(groupName() + "/")) {
-                    Path file = into.resolve(entry.getName());
-                    Files.createDirectories(file.getParent());
-                    Files.write(file, zip.getInputStream(entry).readAllBytes());
-                }
-            }
-        }
-        return into.resolve(groupName());
+        return unpack(format == 1 ? Release.SECOND : Release.THIRD, into);
+    }
+
+    /** Unpacks its folder, with the journals of this release. */
+    Path unpack(Release release, Path into) throws IOException {
+        return release.unpack("journals.zip", groupName(), into);
     }
 
     JournalFile<?> open(int process, Disk disk) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The inputs in the journals are 10, 11 and 12, and in a second group 20, 21 and 22. A later 999 must never win. */
 class FrozenJournalsTest {
@@ -44,10 +44,11 @@ class FrozenJournalsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void each_journal_holds_what_its_release_read_in_it_also_after_it_is_written_anew(int format) throws IOException {
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH"})
+    void each_journal_holds_what_its_release_read_in_it_also_after_it_is_written_anew(Release release)
+            throws IOException {
         for (FrozenGroup group : FrozenGroup.values()) {
-            Path journals = group.unpack(format, folder);
+            Path journals = group.unpack(release, folder);
             for (int p = 0; p < 3; p++) {
                 List<String> expected = Files.readAllLines(journals.resolve("p" + p + ".txt"));
                 long position;
@@ -56,7 +57,7 @@ class FrozenJournalsTest {
                     position = file.position();
 
                     assertThat(FrozenGroup.contents(file)).isEqualTo(expected);
-                    assertThat(position == 0).isEqualTo(format == 1);
+                    assertThat(position == 0).isEqualTo(release == Release.SECOND);
                     assertThat(file.remarks())
                             .filteredOn(it -> it.startsWith("has dropped an incomplete write"))
                             .hasSize(group == FrozenGroup.TORN && p == 1 ? 1 : 0);
@@ -74,9 +75,9 @@ class FrozenJournalsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void without_the_coordinator_the_others_decide_what_they_had_voted_for(int format) throws Exception {
-        Path journals = start(FrozenGroup.VOTES, format, 1, 2);
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH"})
+    void without_the_coordinator_the_others_decide_what_they_had_voted_for(Release release) throws Exception {
+        Path journals = start(FrozenGroup.VOTES, release, 1, 2);
 
         for (int group = 0; group < 2; group++) {
             int first = 10 * (group + 1);
@@ -95,16 +96,16 @@ class FrozenJournalsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void parameters_waiting_rounds_and_records_resume(int format) throws Exception {
-        start(FrozenGroup.PARAMETERS, format, 0, 1, 2);
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH"})
+    void parameters_waiting_rounds_and_records_resume(Release release) throws Exception {
+        start(FrozenGroup.PARAMETERS, release, 0, 1, 2);
         assertThat(List.of(decide(0, 1, 9), decide(0, 2, 9), decide(0, 3, 9))).containsOnly(10);
 
-        start(FrozenGroup.WAITING, format, 0, 1, 2);
+        start(FrozenGroup.WAITING, release, 0, 1, 2);
         assertThat(decide(0, 2, 9)).isIn(10, 11);
         assertThat(List.of(decide(0, 3, 9), decide(0, 4, 9), decide(0, 5, 9))).containsOnly(10);
 
-        start(FrozenGroup.RECORDS, format, 0, 1, 2);
+        start(FrozenGroup.RECORDS, release, 0, 1, 2);
         for (int instance = 1; instance <= 3; instance++) {
             // it needs all three, so only the first to decide is sure to
             Object first = CompletableFuture.anyOf(
@@ -116,15 +117,15 @@ class FrozenJournalsTest {
 
     @Tag("heavy")
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
-    void a_new_incarnation_keeps_its_floor_and_a_torn_tail_loses_no_vote(int format) throws Exception {
-        start(FrozenGroup.REBORN, format, 1, 2);
+    @EnumSource(names = {"SECOND", "THIRD", "SIXTH"})
+    void a_new_incarnation_keeps_its_floor_and_a_torn_tail_loses_no_vote(Release release) throws Exception {
+        start(FrozenGroup.REBORN, release, 1, 2);
         assertThat(members.get(2).status().toCompletableFuture().get().floor()).isEqualTo(2);
         assertThat(decide(0, 4, 999)).isEqualTo(10);
         assertThatThrownBy(members.get(2).propose(2, 999).toCompletableFuture()::join)
                 .hasCauseInstanceOf(NoResultException.class);
 
-        start(FrozenGroup.TORN, format, 1, 2);
+        start(FrozenGroup.TORN, release, 1, 2);
         assertThat(decide(0, 2, "later")).isEqualTo("p0".repeat(900));
     }
 
@@ -144,9 +145,9 @@ class FrozenJournalsTest {
         return result;
     }
 
-    private Path start(FrozenGroup group, int format, int... processes) throws IOException {
+    private Path start(FrozenGroup group, Release release, int... processes) throws IOException {
         stop();
-        Path journals = group.unpack(format, folder);
+        Path journals = group.unpack(release, folder);
         GroupConfig config = GroupConfig.read(Files.writeString(
                 journals.resolve("group.conf"),
                 "name = %s\ngroups = %d\njournal = \".\"\npolicy.timeout = \"20ms\"\nmembers = [%s]"

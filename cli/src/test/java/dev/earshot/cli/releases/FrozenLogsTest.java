@@ -7,11 +7,14 @@ import dev.earshot.cli.log.resp.Access;
 import dev.earshot.cli.log.resp.RespServer;
 import dev.earshot.cli.log.resp.Service;
 import dev.earshot.cli.log.resp.Wire;
+import dev.earshot.log.Internals;
 import dev.earshot.log.LocalGroup;
+import dev.earshot.log.LogAdmin;
 import dev.earshot.log.LogHost;
 import dev.earshot.log.LogStatus;
 import dev.earshot.log.Read;
 import dev.earshot.log.ReplicatedLog;
+import dev.earshot.runtime.akka.cluster.GroupConfig;
 import dev.earshot.runtime.akka.cluster.Loopback;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,6 +28,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -36,6 +40,15 @@ import org.junit.jupiter.api.io.TempDir;
 class FrozenLogsTest {
     /** Times to live count from here, which is after the log's time and before the deadlines. */
     private static final Clock LATER = Clock.fixed(Instant.parse("2100-01-01T00:00:00Z"), ZoneOffset.UTC);
+
+    /** Asks for all that WriteStore.java has written. */
+    private static final String[] SECOND_FORMAT = {
+        "MGET early changed kept lock deleted ballast expired",
+        "DBSIZE",
+        "PEXPIRETIME early",
+        "PEXPIRETIME kept",
+        "INCR token"
+    };
 
     @TempDir
     Path folder;
@@ -101,10 +114,7 @@ class FrozenLogsTest {
     @Tag("medium")
     @Test
     void the_folders_of_a_key_value_store_have_its_keys_deadlines_and_members() throws IOException {
-        LogHost.Builder builder = LogHost.builder()
-                .patience(Duration.ofMinutes(2))
-                .notices(line -> {})
-                .directory(unpack(Release.THIRD, "kv"));
+        LogHost.Builder builder = quiet(unpack(Release.THIRD, "kv"));
         try (LocalGroup group = builder.local(4)) {
             List<KeyValueStore> stores =
                     List.of(new KeyValueStore(), new KeyValueStore(), new KeyValueStore(), new KeyValueStore());
@@ -136,6 +146,56 @@ class FrozenLogsTest {
             group.stop(2);
             assertThat(replies(logs.get(1), stores.get(1), "INCR count")).containsExactly(":9");
         }
+    }
+
+    /** The group crashed. Its snapshots and segments have transactions and conditional writes. */
+    @Tag("medium")
+    @Test
+    void folders_of_level_2_have_their_level_keys_and_deadlines() throws IOException {
+        Path folders = unpack(Release.SIXTH, "kv");
+        for (int p = 0; p < 3; p++) {
+            assertThat(LogAdmin.check(folders.resolve("p" + p)).isSound()).isTrue();
+        }
+
+        try (LocalGroup group = quiet(folders).local(3)) {
+            List<KeyValueStore> stores = List.of(new KeyValueStore(), new KeyValueStore(), new KeyValueStore());
+            List<ReplicatedLog<KeyValueStore>> logs = group.open(KeyValueStore.LOG, stores.iterator()::next);
+
+            for (int p = 0; p < 3; p++) {
+                assertThat(replies(logs.get(p), stores.get(p), SECOND_FORMAT))
+                        .as("at p%d", p)
+                        .containsExactly(
+                                "*7 $1 1 $2 34 $1 4 $3 bob $-1 $-1 $-1", ":5", ":-1", ":6000000000000", ":" + (3 + p));
+                assertThat(Internals.level(logs.get(p))).isGreaterThanOrEqualTo(2);
+            }
+        }
+    }
+
+    /** The backup was taken before the lock changed hands. */
+    @Tag("medium")
+    @Test
+    void a_backup_is_restored_with_its_keys_and_deadlines() throws IOException {
+        Path backup = Release.SIXTH.file("kv.backup");
+        GroupConfig group = GroupConfig.read(Loopback.write(folder, 1, ""));
+        LogHost.Builder builder = quiet(folder.resolve("restored"));
+
+        assertThat(LogAdmin.check(backup).slots()).containsExactly(Map.entry(KeyValueStore.LOG, 37L));
+        LogAdmin.of(builder, group).restore(backup);
+
+        try (LogHost host = builder.join(group, "p0")) {
+            KeyValueStore store = new KeyValueStore();
+
+            assertThat(replies(host.open(KeyValueStore.LOG, store), store, SECOND_FORMAT))
+                    .containsExactly(
+                            "*7 $1 1 $2 34 $1 4 $3 ann $-1 $-1 $-1", ":5", ":5000000000000", ":6000000000000", ":2");
+        }
+    }
+
+    private static LogHost.Builder quiet(Path directory) {
+        return LogHost.builder()
+                .patience(Duration.ofMinutes(2))
+                .notices(line -> {})
+                .directory(directory);
     }
 
     private static List<String> replies(ReplicatedLog<KeyValueStore> log, KeyValueStore store, String... requests)

@@ -2,6 +2,7 @@ package dev.earshot.cli.releases;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.cli.project.FixtureRepository;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.formula.Sequent;
@@ -9,6 +10,7 @@ import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.reduction.Choice;
 import dev.earshot.verifier.reduction.Flattening;
 import dev.earshot.verifier.reduction.Splitting;
+import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.net.URLClassLoader;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -56,6 +59,79 @@ class FrozenProgramsTest {
     @ParameterizedTest
     @CsvSource({"FOURTH, Advised", "FIFTH, Tiers"})
     void a_program_that_picks_its_tiers_returns_what_it_did(Release release, String name) throws Exception {
+        assertBothReturnWhatTheyDid(release, name);
+    }
+
+    @Tag("medium")
+    @Test
+    void a_program_on_sequences_synchronisers_and_policies_returns_what_it_did() throws Exception {
+        assertBothReturnWhatTheyDid(Release.SIXTH, "Pacing");
+    }
+
+    @Tag("slow")
+    @Test
+    void a_program_that_infers_invariants_returns_what_it_did() throws Exception {
+        assertBothReturnWhatTheyDid(Release.SIXTH, "Inferring");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"library.Balloted", "sequences.Auction"})
+    void class_files_with_ballots_inferred_good_rounds_or_parts_are_proved(String protocol) {
+        Answered ran = Answered.in(
+                folder, "verify", protocol, "--cases", 10, "--classpath", Release.SIXTH.file("classes.jar"));
+
+        assertThat(ran.exit()).as(ran.out() + ran.err()).isZero();
+    }
+
+    @Tag("medium")
+    @Test
+    void actors_resume_from_the_journals_that_they_left() throws Exception {
+        for (Path classes : List.of(Release.SIXTH.file("classes.jar"), Release.SIXTH.compiled())) {
+            Path journals = Release.SIXTH.unpack("journals.zip", "actors", Files.createTempDirectory(folder, "run"));
+
+            assertReturnsWhatItDidIn(journals, classes, "Actors");
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void a_program_that_backs_up_restores_and_recovers_a_log_returns_what_it_did() throws Exception {
+        for (Path classes : List.of(Release.SIXTH.file("classes.jar"), Release.SIXTH.compiled())) {
+            assertReturnsWhatItDidIn(Files.createTempDirectory(folder, "run"), classes, "Operator");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"project-pom.xml", "project-akka-pom.xml"})
+    void the_upgrade_of_a_generated_project_changes_only_the_version_in_its_pom(String name) throws IOException {
+        String released = Files.readString(Release.SIXTH.file(name));
+        Path pom = Files.writeString(folder.resolve("pom.xml"), released);
+
+        System.setProperty("earshot.repository", FixtureRepository.shared().toString());
+        try {
+            Answered ran = Answered.in(folder, "new", "--upgrade", ".");
+
+            assertThat(ran.exit()).as(ran.err()).isZero();
+        } finally {
+            System.clearProperty("earshot.repository");
+        }
+        assertThat(pom).hasContent(released.replace(">0.5.0<", ">" + FixtureRepository.version() + "<"));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static void assertReturnsWhatItDidIn(Path given, Path classes, String name) throws Exception {
+        try (URLClassLoader loader = Release.loader(classes)) {
+            Function<Path, List<String>> program = (Function<Path, List<String>>)
+                    loader.loadClass("library." + name).getConstructor().newInstance();
+
+            assertThat(program.apply(given))
+                    .isEqualTo(Files.readAllLines(Release.SIXTH.file("sources/library/" + name + ".txt")));
+        }
+    }
+
+    /** Both the frozen class files and the sources, compiled again. */
+    private static void assertBothReturnWhatTheyDid(Release release, String name) throws Exception {
         for (Path classes : List.of(release.file("classes.jar"), release.compiled())) {
             try (URLClassLoader loader = Release.loader(classes)) {
                 Callable<?> program = (Callable<?>)

@@ -39,7 +39,8 @@ class FrozenResultsTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     /** The schemas of 0.3.0 and 0.4.0 allow what those of 0.2.0 do. */
-    private static final Set<Release> WITH_SCHEMAS = EnumSet.range(Release.FIRST, Release.THIRD);
+    private static final Set<Release> WITH_SCHEMAS =
+            EnumSet.of(Release.FIRST, Release.SECOND, Release.THIRD, Release.SIXTH);
 
     @TempDir
     Path folder;
@@ -224,6 +225,38 @@ class FrozenResultsTest {
         assertThat(ran.exit()).isEqualTo(1);
         assertThat(fields(JSON.readTree(ran.out()))).containsAll(fields(stored));
         assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
+    }
+
+    @Tag("slow")
+    @Test
+    void the_report_with_inferred_invariants_has_all_the_fields_that_it_had() throws IOException {
+        JsonNode stored =
+                JSON.readTree(Release.SIXTH.file("report-inferred.json").toFile());
+
+        Answered ran = Answered.in(
+                folder,
+                "verify",
+                "library.Inferring$Bare",
+                "--cases",
+                10,
+                "--format",
+                "json",
+                "--classpath",
+                Release.SIXTH.file("classes.jar"));
+
+        assertThat(ran.exit()).isZero();
+        assertThat(fields(JSON.readTree(ran.out()))).containsAll(fields(stored));
+        assertThat(problems(JSON.readTree(Reports.jsonSchema()), stored)).isEmpty();
+    }
+
+    @Test
+    void a_summary_with_histograms_fits_the_schema() throws IOException {
+        JsonNode schema =
+                JSON.readTree(Path.of("../docs/formats/experiment.schema.json").toFile());
+        JsonNode stored = JSON.readTree(
+                Release.SIXTH.file("studies/lossy/begun/summary.json").toFile());
+
+        assertThat(problems(schema, stored)).isEmpty();
     }
 
     @Test

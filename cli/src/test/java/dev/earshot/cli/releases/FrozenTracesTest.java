@@ -54,7 +54,9 @@ class FrozenTracesTest {
         "THIRD, simulate-LastVoting, 0",
         "THIRD, tagged-LastVoting, 0",
         "FOURTH, verify-Levels-never-fired, 2",
-        "FIFTH, verify-Shares-every-operation-is-defined, 1"
+        "FIFTH, verify-Shares-every-operation-is-defined, 1",
+        "SIXTH, simulate-Gossip, 0",
+        "SIXTH, simulate-Auction, 0"
     })
     void other_traces_replay_without_a_migration(Release release, String name, int exit) throws IOException {
         Answered ran = Answered.in(

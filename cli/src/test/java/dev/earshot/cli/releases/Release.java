@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
 
 /** A release, with its frozen programs and files. */
@@ -22,7 +24,8 @@ enum Release {
     SECOND("20329b77"),
     THIRD("0.2.0"),
     FOURTH("0.3.0"),
-    FIFTH("0.4.0");
+    FIFTH("0.4.0"),
+    SIXTH("0.5.0");
 
     private static final Map<Release, Path> COMPILED = new ConcurrentHashMap<>();
 
@@ -46,6 +49,20 @@ enum Release {
             }
         }
         return to;
+    }
+
+    /** Unpacks one top folder of an archive, and returns it. */
+    Path unpack(String archive, String top, Path into) throws IOException {
+        try (ZipFile zip = new ZipFile(file(archive).toFile())) {
+            for (ZipEntry entry : zip.stream().toList()) {
+                if (entry.getName().startsWith(top + "/")) {
+                    Path file = into.resolve(entry.getName());
+                    Files.createDirectories(file.getParent());
+                    Files.write(file, zip.getInputStream(entry).readAllBytes());
+                }
+            }
+        }
+        return into.resolve(top);
     }
 
     /** The folder of all its sources, compiled against the current code; once for all tests. */
