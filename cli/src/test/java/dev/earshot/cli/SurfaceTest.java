@@ -302,9 +302,14 @@ class SurfaceTest {
                     .sorted()
                     .toList()) {
                 Files.readAllLines(list).stream()
-                        // the default rule for catching up has changed, which affects times only
+                        // the default rule for catching up and the default timeout have changed, which affects times
+                        // only
                         .map(fact -> fact.matches(".*catch-up.* (starts as|default|defaults to) '?first'?")
                                 ? fact.replace("first", "swift")
+                                : fact)
+                        .map(fact -> fact.matches(
+                                        ".*timeout:? (starts as|defaults to) '?backoff\\(100ms, factor 2, cap 2s\\)'?")
+                                ? fact.replace("backoff", "elastic")
                                 : fact)
                         .filter(fact -> !facts.contains(fact))
                         .forEach(fact -> missing.add(list.getParent().getFileName() + ": " + fact));

@@ -6,6 +6,7 @@ import dev.earshot.cli.console.Words;
 import dev.earshot.cli.options.Question;
 import dev.earshot.cli.report.Answer;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.runtime.experiment.FormerDefaults;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.report.ComparedRuns;
 import dev.earshot.runtime.experiment.report.Comparison;
@@ -62,8 +63,24 @@ final class CompareCommand extends Question {
             description = "A key in which the two may differ, such as engine or timeout; may be given several times.")
     List<Key> ignored = List.of();
 
-    private boolean hasRule(Console console, String rule) {
-        return Stream.of(first, second).anyMatch(it -> Origin.has(console.resolve(it), Key.CATCH_UP, rule));
+    private boolean isInEither(Console console, Key key, String value) {
+        return Stream.of(first, second).anyMatch(it -> Origin.has(console.resolve(it), key, value));
+    }
+
+    /** Adds the keys for which one folder has the default, and the other the default of an earlier release. */
+    private boolean addChangedDefaults(Console console, Set<Key> keys) {
+        int given = keys.size();
+        for (Map.Entry<Key, String> former : FormerDefaults.ALL) {
+            Key key = former.getKey();
+            if (isInEither(console, key, former.getValue())
+                    && isInEither(console, key, key.byDefault())
+                    && keys.add(key)) {
+                console.err()
+                        .println("note: " + key.word() + ": " + former.getValue()
+                                + ", the default of an earlier release, is compared with " + key.byDefault());
+            }
+        }
+        return keys.size() > given;
     }
 
     @Override
@@ -73,11 +90,7 @@ final class CompareCommand extends Question {
             Set<Key> keys = EnumSet.noneOf(Key.class);
             keys.addAll(ignored);
             comparison = Comparison.of(console.resolve(first), console.resolve(second), keys);
-            if (comparison.settings().isEmpty()
-                    && hasRule(console, "first")
-                    && hasRule(console, "swift")
-                    && keys.add(Key.CATCH_UP)) {
-                console.err().println("note: catch-up: first, the default until 0.4.0, is compared with swift");
+            if (comparison.settings().isEmpty() && addChangedDefaults(console, keys)) {
                 comparison = Comparison.of(console.resolve(first), console.resolve(second), keys);
             }
         } catch (IllegalArgumentException e) {

@@ -24,6 +24,7 @@ import dev.earshot.cli.shard.Shardable;
 import dev.earshot.cli.shard.Shards;
 import dev.earshot.runtime.core.RefusedException;
 import dev.earshot.runtime.experiment.Experiment;
+import dev.earshot.runtime.experiment.FormerDefaults;
 import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.SettingLine;
@@ -46,7 +47,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -60,9 +60,6 @@ import picocli.CommandLine.Parameters;
             "A sweep that was interrupted goes on where it was when it is started again with the same --out."
         })
 public final class ExperimentCommand extends Question implements Shardable {
-    /** The default rule of studies that were stored before 0.5.0. */
-    private static final String OLD_CATCH_UP = "first";
-
     @Parameters(
             paramLabel = "FILE",
             arity = "0..1",
@@ -120,38 +117,43 @@ public final class ExperimentCommand extends Question implements Shardable {
         Optional<Shards> shards = sharding.merged();
         List<SettingLine> entries =
                 shards.map(ExperimentShards::entries).orElseGet(() -> ExperimentInput.entries(console, file, settings));
-        boolean namesRule = entries.stream().anyMatch(entry -> entry.key().equals(Key.CATCH_UP.word()));
         Experiment experiment = ExperimentInput.read(
-                console, classPath, shards.isPresent() ? withCatchUp(OLD_CATCH_UP, entries) : entries);
+                console, classPath, shards.isPresent() ? FormerDefaults.under(FormerDefaults.ALL, entries) : entries);
         SettingOptions.noteFilesRead(console, experiment);
 
         Path relative = folder != null
                 ? folder
                 : Path.of("target", "earshot", experiment.name().replaceAll("[^\\w-]+", "-"));
         if (shard.isPresent()) {
-            // shards name their rule, so that they keep it whatever the default becomes
-            List<SettingLine> named = withCatchUp(Key.CATCH_UP.byDefault(), entries);
+            // shards name these keys, since a merge takes their absence for the former defaults
+            List<SettingLine> named = FormerDefaults.under(
+                    FormerDefaults.ALL.stream()
+                            .map(it -> Map.entry(it.getKey(), it.getKey().byDefault()))
+                            .toList(),
+                    entries);
             return shard(
                     console, ExperimentShards.making(experiment, shard.get().count()), named, shard.get(), relative);
         } else if (shards.isPresent()) {
             return merged(console, experiment, entries, shards.get(), relative);
         }
-        if (!namesRule
-                && !Key.CATCH_UP.byDefault().equals(OLD_CATCH_UP)
-                && Origin.has(console.resolve(relative), Key.CATCH_UP, OLD_CATCH_UP)) {
-            console.err()
-                    .println("note: the study in " + relative + " keeps catch-up: " + OLD_CATCH_UP
-                            + ", with which it was made; another --out gets the default, " + Key.CATCH_UP.byDefault());
-            return whole(
-                    console, ExperimentInput.read(console, classPath, withCatchUp(OLD_CATCH_UP, entries)), relative);
-        }
-        return whole(console, experiment, relative);
-    }
-
-    /** With this rule, unless the entries name one. */
-    private static List<SettingLine> withCatchUp(String rule, List<SettingLine> entries) {
-        return Stream.concat(Stream.of(SettingLine.of("", Key.CATCH_UP.word(), List.of(rule))), entries.stream())
+        List<Map.Entry<Key, String>> kept = FormerDefaults.ALL.stream()
+                .filter(it -> entries.stream()
+                        .noneMatch(entry -> entry.key().equals(it.getKey().word())))
+                .filter(it -> Origin.has(console.resolve(relative), it.getKey(), it.getValue()))
                 .toList();
+        for (Map.Entry<Key, String> former : kept) {
+            console.err()
+                    .println("note: the study in " + relative + " keeps "
+                            + former.getKey().word() + ": "
+                            + former.getValue() + ", with which it was made; another --out gets the default, "
+                            + former.getKey().byDefault());
+        }
+        return whole(
+                console,
+                kept.isEmpty()
+                        ? experiment
+                        : ExperimentInput.read(console, classPath, FormerDefaults.under(kept, entries)),
+                relative);
     }
 
     private Answer whole(Console console, Experiment experiment, Path relative) throws InterruptedException {

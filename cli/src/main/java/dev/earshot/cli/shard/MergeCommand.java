@@ -8,6 +8,7 @@ import dev.earshot.cli.options.Help;
 import dev.earshot.cli.options.OptionValues;
 import dev.earshot.cli.report.AnswerFormat;
 import dev.earshot.cli.report.Exit;
+import dev.earshot.runtime.experiment.Key;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class MergeCommand implements Command {
                     "--record is for simulate, and these are shards of " + study.command() + "; leave it out");
         }
         try {
-            line.parseArgs(arguments(console, study).toArray(String[]::new));
+            line.parseArgs(arguments(console, study, line).toArray(String[]::new));
         } catch (ParameterException e) {
             throw new InputException(
                     "the options in '" + shards.name(0) + "' cannot be used here: " + e.getMessage(), e);
@@ -85,7 +86,7 @@ public final class MergeCommand implements Command {
         return command.run(console);
     }
 
-    private List<String> arguments(Console console, Study study) {
+    private List<String> arguments(Console console, Study study, CommandLine line) {
         List<String> arguments = new ArrayList<>(classPath.given());
         arguments.add("--format=" + format.name().toLowerCase(Locale.ROOT));
         if (folder != null) {
@@ -95,6 +96,10 @@ public final class MergeCommand implements Command {
         }
         if (record != null) {
             arguments.add("--record=" + record);
+        }
+        String rules = "--" + Key.RULES.word();
+        if (line.getCommandSpec().findOption(rules) != null && !study.facts().containsKey(rules)) {
+            arguments.add(rules + "=" + Key.RULES.ifUnnamed());
         }
         arguments.addAll(study.arguments());
         return arguments;

@@ -112,6 +112,7 @@ class FrozenResultsTest {
                 Release.SECOND.file("experiment.yaml"),
                 "--set=repetitions=8",
                 "--set=catch-up=first",
+                "--set=rules=0.5",
                 "--out=new");
 
         assertThat(continued.out()).contains("RESULT runs=16 ");

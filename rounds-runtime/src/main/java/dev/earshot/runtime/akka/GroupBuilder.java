@@ -27,7 +27,7 @@ public final class GroupBuilder<I, O> {
 
     final int n;
     final Protocol<?> protocol;
-    RoundPolicy policy = RoundPolicy.of(TimeoutPolicy.backoff(Duration.ofMillis(50), 1.5, Duration.ofSeconds(2)));
+    RoundPolicy policy = RoundPolicy.of(TimeoutPolicy.elastic(Duration.ofMillis(50), 1.5, Duration.ofSeconds(2)));
     Faults faults = Faults.seeded(0);
     /** Null for never. */
     Duration suspectAfter = Duration.ofSeconds(1);

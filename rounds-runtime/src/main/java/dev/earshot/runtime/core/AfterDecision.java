@@ -16,6 +16,7 @@ final class AfterDecision {
     private int helpsUntil;
     private boolean askedLately;
     private int quietTimeouts;
+    private int resultRound;
 
     AfterDecision(int roundsPerPhase, int linger) {
         this.roundsPerPhase = roundsPerPhase;
@@ -29,15 +30,21 @@ final class AfterDecision {
         quietTimeouts = 0;
     }
 
-    /** The process has put out its result; the others that are working were last heard of in this round. */
-    void begin(int lastWorking) {
+    /** The process has put out its result after a round; the others that are working were last heard of in another. */
+    void begin(int round, int lastWorking) {
         begun = true;
+        resultRound = round;
         awakeUntil = lastWorking;
         helpsUntil = lastWorking;
     }
 
     boolean hasBegun() {
         return begun;
+    }
+
+    /** Whether a process that is still working in this round has been helped for two phases in vain. */
+    boolean isBeyondHelp(int round) {
+        return round - resultRound > 2 * roundsPerPhase;
     }
 
     boolean isQuiet() {

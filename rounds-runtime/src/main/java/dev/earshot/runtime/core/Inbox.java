@@ -39,6 +39,11 @@ final class Inbox {
         return true;
     }
 
+    /** Whether the process has been heard of. */
+    boolean has(int process) {
+        return messages.has(process) || silentCount > 0 && silent.get(process);
+    }
+
     /** What an algorithm sees. */
     Mailbox<Object> mailbox() {
         return messages.mailbox();

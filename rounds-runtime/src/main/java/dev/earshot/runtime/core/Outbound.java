@@ -11,22 +11,28 @@ import java.util.Arrays;
 final class Outbound {
     private final int n;
     private final int self;
-    private final boolean waits;
-    private final Past past;
+    private final boolean announcesAlways;
+    /** The earlier rounds of a waiting algorithm; else null. */
+    private final Past ownPast;
+
+    private boolean announces;
+    private Past past;
     private Outgoing<Object> out;
     private int round = -1;
 
     /**
      * Of process {@code self}.
      *
-     * @param waits whether the others are told of it when they are sent nothing
-     * @param capacity what was sent in this many rounds is kept then, to be sent again
+     * @param announces whether the others are told of it when they are sent nothing
+     * @param capacity what was sent in this many rounds is kept, to be sent again; may be 0
      */
-    Outbound(int n, int self, boolean waits, int capacity) {
+    Outbound(int n, int self, boolean announces, int capacity) {
         this.n = n;
         this.self = self;
-        this.waits = waits;
-        this.past = waits ? new Past(n, capacity) : null;
+        this.announcesAlways = announces;
+        this.announces = announces;
+        this.ownPast = capacity > 0 ? new Past(n, capacity) : null;
+        this.past = ownPast;
         this.out = new Outgoing<>(n);
     }
 
@@ -62,9 +68,22 @@ final class Outbound {
     void clear() {
         out.clear();
         round = -1;
+        announces = announcesAlways;
+        past = ownPast;
         if (past != null) {
             past.clear();
         }
+    }
+
+    /** For the rest of the instance, every round sends something to everybody, and the round before can be repeated. */
+    void fallBack() {
+        announces = true;
+        past = past == null ? new Past(n, 2) : past;
+    }
+
+    /** Whether earlier rounds are kept. */
+    boolean canRepeat() {
+        return past != null;
     }
 
     /** An empty outbox for the round. */
@@ -93,9 +112,9 @@ final class Outbound {
         return out.isSilent() || only >= 0 && receivers.contains(only);
     }
 
-    /** Whether some process gets no message in the current round. */
+    /** Whether some process hears nothing of the current round. */
     boolean omitsSome() {
-        for (int q = 0; !out.isBroadcast() && q < n; q++) {
+        for (int q = 0; !announces && !out.isBroadcast() && q < n; q++) {
             if (out.to(q) == null) {
                 return true;
             }
@@ -111,7 +130,7 @@ final class Outbound {
             if (payload != null && n > 1) {
                 effects.broadcast(round, progress, payload);
             }
-        } else if (only >= 0 && !waits) {
+        } else if (only >= 0 && !announces) {
             if (only != self) {
                 effects.send(only, round, progress, out.to(only));
             }
@@ -136,7 +155,7 @@ final class Outbound {
     }
 
     private Object nothing() {
-        return waits ? NullMessage.SENT : null;
+        return announces ? NullMessage.SENT : null;
     }
 
     /**

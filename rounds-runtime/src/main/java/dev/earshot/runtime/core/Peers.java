@@ -1,10 +1,11 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.CatchUp;
+import dev.earshot.runtime.progress.Positions;
 import java.util.Arrays;
 
 /** The known progress of the other processes. */
-final class Peers {
+final class Peers implements Positions {
     private static final int DONE = 1 << 31;
 
     private final int n;
@@ -21,11 +22,9 @@ final class Peers {
         this.heard = new int[n];
     }
 
-    /** A copy of the rounds that they have reached. */
-    Peers copy() {
-        Peers copy = new Peers(n, CatchUp.never());
+    /** Copies the rounds that they have reached. */
+    void copyTo(Peers copy) {
         System.arraycopy(heard, 0, copy.heard, 0, n);
-        return copy;
     }
 
     void clear() {
@@ -43,13 +42,14 @@ final class Peers {
         return false;
     }
 
-    /** The highest round in which the process was heard to be; -1 for none. */
-    int reached(int from) {
+    @Override
+    public int reached(int from) {
         return (heard[from] & ~DONE) - 1;
     }
 
     /** The round up to which it is time to catch up: the highest one that sufficiently many have reached. */
-    int target() {
+    @Override
+    public int target() {
         return target;
     }
 
@@ -89,7 +89,21 @@ final class Peers {
         return true;
     }
 
-    boolean isDone(int from) {
+    @Override
+    public int countArrived(int round) {
+        int count = 0;
+        for (int q = 0; q < n; q++) {
+            count += reached(q) >= round || isDone(q) ? 1 : 0;
+        }
+        return count;
+    }
+
+    int countDone() {
+        return doneCount;
+    }
+
+    @Override
+    public boolean isDone(int from) {
         return heard[from] < 0;
     }
 

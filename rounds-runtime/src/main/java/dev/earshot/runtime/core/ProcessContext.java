@@ -8,6 +8,8 @@ import dev.earshot.runtime.policy.Synchronised;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
+import dev.earshot.runtime.progress.Blocks;
+import dev.earshot.runtime.progress.Regime;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Pid;
@@ -66,6 +68,9 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
     final Synchroniser synchroniser;
 
     final boolean isSwift;
+    final Regime regime;
+    /** Null unless instances fall back to timed rounds. */
+    final Blocks blocks;
 
     /** What the timeout policy threw outside any instance, which fails the next one; or null. */
     RefusedException failure;
@@ -92,6 +97,8 @@ public final class ProcessContext<P extends RoundProcess<?, ?>> {
                         own.synchroniser().apply(Site.of(site).as(Site.Role.SYNCHRONISER)), "the synchroniser")
                 : null;
         this.isSwift = synchroniser == null && policy.catchUp().equals(CatchUp.swift());
+        this.regime = script == null ? Regime.of(protocol, n, policy) : Regime.scripted(n);
+        this.blocks = regime.timing() == Regime.Timing.AS_FALLBACK ? Blocks.of(protocol, n) : null;
         this.sufficiency = new Sufficiency<>(this);
         this.suspicion = new Suspicion(this);
     }

@@ -5,6 +5,7 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Content;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,11 +23,14 @@ import java.util.Map;
  * enforced claim holds. A timeout or a reason to catch up is remembered, and the timer repeats what was sent, since a
  * message may be lost.
  *
+ * <p>An instance that takes too long falls back to timed rounds, which ignore {@code enough} and wait for every process
+ * that is not silent. All rounds of a synchronous algorithm are timed.
+ *
  * <p>After a timeout a process announces its round to the processes for which it has no message. Otherwise nobody would
  * catch up in rounds where only coordinators receive (PSync, section on liveness: "heartbeats").
  *
- * <p>A process hears its own message at once: p is in HO(p, r) if p sent to itself in round r. In a waiting algorithm a
- * process announces that it sends nothing, and so is still heard of. HO(p, r) then has the model's meaning, and
+ * <p>A process hears its own message at once: p is in HO(p, r) if p sent to itself in round r. In a waiting or
+ * synchronous algorithm, and after falling back, a process announces that it sends nothing, and so is still heard of. HO(p, r) then has the model's meaning, and
  * contains p.
  *
  * <p>A process that has put out its result stays for the others. It is quiet at first: it holds back what it would
@@ -254,11 +258,25 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
         }
     }
 
-    /** Another process, which has left, told its result. Without a result of its own this one leaves with that. */
+    /**
+     * Whether another process that has no result in this round should be told the result of this one.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean owesResult(int round, long time) {
+        at(time);
+        return hasOutput() && hasHelpedInVain(round);
+    }
+
+    /**
+     * Another process told its result. Without a result of its own this one leaves with that. If the algorithm tolerates
+     * f liars, f + 1 must tell the same.
+     */
     public void told(int from, Object value, long time) {
         if (hasOutput()) {
             peerDone(from, time);
-        } else if (isFromOther(from) && value != null) {
+        } else if (isFromOther(from) && value != null && pace.isConfirmed(from, value)) {
             at(time);
             effects.learned(from, value);
             end(End.LEARNED);

@@ -2,8 +2,9 @@ package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Signal;
-import dev.earshot.runtime.policy.SwiftPacer;
 import dev.earshot.runtime.policy.Synchroniser;
+import dev.earshot.runtime.progress.Pace;
+import dev.earshot.runtime.progress.SwiftPacer;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.Pid;
@@ -13,6 +14,7 @@ import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * The rounds of one process in one instance, one after the other: what comes for them, when they close, and what is
@@ -44,6 +46,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     final Peers others;
     private final AfterDecision afterwards;
     final Timing timing;
+    final Pace pace;
+    private final IntPredicate isHeard;
     private final RoundOrder order;
     /** Made when a message first comes before its round. */
     private LaterRounds later;
@@ -84,13 +88,21 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.effects = effects;
         this.host = host;
         this.inbox = new Inbox(context.n);
-        this.outbound = new Outbound(context.n, context.self.index(), waits(), context.policy.repeat());
+        this.outbound = new Outbound(
+                context.n,
+                context.self.index(),
+                waits() || context.regime.announcesAlways(),
+                waits() ? context.policy.repeat() : 0);
         this.others = new Peers(
                 context.n,
-                context.isSwift || context.synchroniser != null ? CatchUp.onFirst() : context.policy.catchUp());
+                context.isSwift || context.synchroniser != null
+                        ? CatchUp.after(context.isSwift ? context.regime.liars() + 1 : 1)
+                        : context.policy.catchUp());
         this.order = RoundOrder.of(host.process());
         this.afterwards = new AfterDecision(host.roundsPerPhase(), context.policy.linger());
         this.timing = new Timing(context.timeouts, order);
+        this.pace = new Pace(context.regime, context.blocks, context.policy, others, context.self.index(), waits());
+        this.isHeard = inbox::has;
     }
 
     /** Whether the algorithm is a waiting one. */
@@ -160,7 +172,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** Whether a message with this content can be one of the round. */
     boolean accepts(int round, Object payload) {
         if (payload == NullMessage.SENT) {
-            return round >= 0 && waits();
+            return round >= 0 && (waits() || context.blocks != null || context.regime.announcesAlways());
         }
         return round >= 0 && context.types.accepts(round == current ? kind : order.place(round), payload);
     }
@@ -172,6 +184,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (context.synchroniser != null) {
             pacing = new Pacing(this, context.synchroniser);
         }
+        pace.start(now);
     }
 
     void begin(Object input) {
@@ -206,10 +219,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         kind = order.place(round);
         timing.resumed(now);
-        announce = true;
+        announce = !pace.isSynchronous();
         effects.resumed(round);
         if (kept.result() != null) {
-            afterwards.begin(-1);
+            afterwards.begin(kept.resultRound(), -1);
             effects.output(kept.resultRound(), kept.result());
         }
         open();
@@ -218,6 +231,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     void message(int from, int round, SenderStatus progress, Object payload) {
         boolean again = others.isIn(from, round);
+        pace.heard(from, round, !again, payload == NullMessage.SENT, now);
         if (round == current) {
             onTime(from, progress, payload);
         } else if (round < current) {
@@ -228,6 +242,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     void presence(int from, int round, SenderStatus progress) {
+        pace.timedOutInto(from, round);
         others.isIn(from, round);
         others.raiseTarget(round);
         wake(progress, round);
@@ -253,17 +268,21 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             context.counters.duplicate++;
             return;
         }
-        timing.heard(current, kind, from, now);
+        if (!pace.isSynchronous()) {
+            timing.heard(current, kind, from, now);
+        }
         wake(progress, current);
         settle();
     }
 
     private void late(int from, int round, boolean again) {
         context.counters.late++;
-        timing.late(round, current, from, !again, now);
+        if (!pace.isSynchronous()) {
+            timing.late(round, current, from, !again, now);
+        }
         // whoever is stuck in an old round repeats what it sent, or is more than one round behind
         boolean stuck = others.reached(from) == round && (again || round < current - 1);
-        if (waits() && stuck && !others.isDone(from)) {
+        if (outbound.canRepeat() && stuck && !others.isDone(from)) {
             long pause = timing.pause(round);
             Object payload = outbound.again(from, round, now, pause);
             if (payload != null) {
@@ -298,8 +317,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     private void wake(SenderStatus progress, int round) {
-        if (afterwards.hear(progress, round) && !outbound.has(current)) {
-            send(true);
+        if (afterwards.hear(progress, round)) {
+            armed &= !pace.isTimed();
+            if (!outbound.has(current)) {
+                send(true);
+            }
         }
     }
 
@@ -311,13 +333,20 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             settle();
             return;
         }
+        if (!afterwards.isQuiet() && !pace.tick()) {
+            repeat(round);
+            return;
+        }
         armed = false;
-        timing.ranOut(kind);
+        if (!pace.isSynchronous()) {
+            timing.ranOut(kind);
+        }
         if (afterwards.isQuiet()) {
             quietTimeout();
             return;
         }
         expired = true;
+        pace.timedOut(round);
         if (pacing != null) {
             pacing.tell(Synchroniser.Pacer::timedOut);
         }
@@ -332,9 +361,31 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
+    /** A part of a timed round's timeout is over. */
+    private void repeat(int round) {
+        settle();
+        if (status == Status.RUNNING && current == round) {
+            context.counters.repeated++;
+            outbound.transmit(effects, afterwards.progress(round));
+            effects.setTimer(round, pace.interval(timeout, now));
+        }
+    }
+
+    /** A process that learns a result leaves, which a synchronous algorithm would take for one more crash. */
+    boolean hasHelpedInVain(int round) {
+        return !context.regime.isFormer()
+                && !context.regime.isSynchronous()
+                && (afterwards.isBeyondHelp(round) || pace.hasTakenTooLong(now));
+    }
+
+    /** Whether a process that comes too late will be told a result that it can believe. */
+    private boolean mayLeaveOthers() {
+        return context.tells && 1 + others.countDone() >= context.regime.quorum();
+    }
+
     /** Nobody asked so far: send, in case someone waits who could not ask; leave in the end. */
     private void quietTimeout() {
-        if (context.tells && afterwards.isTimeToLeave()) {
+        if (mayLeaveOthers() && afterwards.isTimeToLeave()) {
             end(End.LINGERED);
             return;
         }
@@ -364,7 +415,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private boolean leaveIfOnlySuspectsWork() {
         PidSet suspected = effects.suspected();
-        if (context.tells
+        if (mayLeaveOthers()
                 && context.suspicion.applies(suspected)
                 && context.suspicion.areOthersDone(suspected, others)) {
             end(End.LINGERED);
@@ -397,6 +448,13 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         armed = false;
         expired = false;
         timing.opened(current, now);
+        if (pace.open(current, now)) {
+            // rounds that close too early never time out, so each block counts as a timeout
+            timing.ranOut(kind);
+        }
+        if (pace.hasFallenBack()) {
+            outbound.fallBack();
+        }
         if (later != null) {
             later.open(current, inbox);
         }
@@ -412,6 +470,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private boolean sendsWhenBehind() {
         return context.isSwift && current + SwiftPacer.LAG >= others.target()
                 || waits()
+                || pace.isSynchronous()
                 || context.synchroniser != null;
     }
 
@@ -427,10 +486,14 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         if (toOthers) {
             outbound.transmit(effects, afterwards.progress(round));
-            if (announce && context.synchroniser == null && !waits() && context.n > 1 && outbound.omitsSome()) {
+            if (announce && context.n > 1 && (pace.isSynchronous() || isUnheardBySome())) {
                 effects.presence(round, afterwards.progress(round));
             }
         }
+    }
+
+    private boolean isUnheardBySome() {
+        return context.synchroniser == null && outbound.omitsSome();
     }
 
     /** Closes rounds as long as there is reason to, then sees that a timer is set for the one that stays open. */
@@ -471,7 +534,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The one timer is set for the alarm of the synchroniser if that comes before the timeout. */
     private void setAlarm() {
-        if (pacing != null && status == Status.RUNNING) {
+        if (pacing != null && status == Status.RUNNING && !pace.isTimed()) {
             long wanted = pacing.alarm < deadline && !afterwards.isQuiet() ? pacing.alarm : Pacing.NEVER;
             if (wanted != pacing.timer) {
                 pacing.timer = wanted;
@@ -493,8 +556,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return null;
         }
         running = ENOUGH;
-        boolean allowed = context.sufficiency.isAllowed(host, inbox);
-        boolean enough = allowed && context.sufficiency.isEnough(host, inbox);
+        boolean allowed = context.sufficiency.isAllowed(host, inbox) && pace.mayLeave(current);
+        boolean enough = allowed && !pace.isTimed() && context.sufficiency.isEnough(host, inbox);
         running = NONE;
         if (enough) {
             return context.synchroniser == null || pacing.closes(true) ? Cause.ENOUGH : null;
@@ -503,6 +566,13 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return null;
         }
         boolean lags = current < others.target();
+        if (pace.isTimed() ? pace.isOvertaken() : lags && pace.isTimed(others.target())) {
+            return Cause.CATCH_UP;
+        } else if (pace.isComplete(isHeard, now)) {
+            return Cause.ENOUGH;
+        } else if (pace.isTimed()) {
+            return expired ? Cause.TIMEOUT : null;
+        }
         return lags || expired || pacing != null ? reasonWithoutEnough(lags) : null;
     }
 
@@ -549,7 +619,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         running = NONE;
         current = round + 1;
         announce = cause == Cause.TIMEOUT;
-        if (!announce) {
+        if (!announce && !pace.isTimed() && (cause == Cause.ENOUGH || !context.isSwift || context.regime.isFormer())) {
+            // a round that swift closed contains its wait, which grows with the timeout
             timing.observe(round, kind, now);
         }
         kind = kind + 1 == order.size() ? order.opening() : kind + 1;
@@ -569,7 +640,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         boolean present = output.isPresent();
         running = NONE;
         if (present) {
-            afterwards.begin(context.script == null ? others.lastWorking() : Integer.MAX_VALUE);
+            afterwards.begin(round, context.script == null ? others.lastWorking() : Integer.MAX_VALUE);
             effects.output(round, output.get());
             leaveIfUnneeded();
         }
@@ -580,9 +651,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (pacing != null) {
             pacing.timer = Pacing.NEVER;
         }
-        timeout = timing.nanos(current, kind);
+        timeout = pace.isSynchronous() ? timing.initial(current, kind) : timing.nanos(current, kind);
         deadline = now + timeout;
-        effects.setTimer(current, timeout);
+        pace.arm(timeout, now);
+        effects.setTimer(current, afterwards.isQuiet() ? timeout : pace.interval(timeout, now));
     }
 
     void fail(Throwable cause) {

@@ -49,7 +49,7 @@ final class Sufficiency<P extends RoundProcess<?, ?>> {
     }
 
     private boolean isEnoughByNumber(ProcessHost<P> host, Inbox inbox) {
-        if (inbox.size() >= needed) {
+        if ((enforced == null ? inbox.mailbox().size() : inbox.size()) >= needed) {
             return true;
         }
         boolean lead = false;

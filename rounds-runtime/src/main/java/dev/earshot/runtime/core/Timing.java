@@ -1,5 +1,6 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.specs.ProcessHost.RoundOrder;
@@ -46,10 +47,8 @@ public final class Timing {
         this.opened = LEARNS.get(timeouts.getClass()) ? new long[REMEMBERED] : null;
     }
 
-    Timing copy() {
-        Timing copy = new Timing(timeouts, kinds);
+    void copyTo(Timing copy) {
         System.arraycopy(opened, 0, copy.opened, 0, REMEMBERED);
-        return copy;
     }
 
     void clear() {
@@ -84,6 +83,11 @@ public final class Timing {
         return asked(round, kind, expired);
     }
 
+    /** The timeout of the round without any back-off, which is the same at all processes unless it is random. */
+    long initial(int round, int kind) {
+        return asked(round, kind, 0);
+    }
+
     /** A policy knows only the number of places, and divides by it to get the phase. */
     private int forPolicy(int round, int kind) {
         return kinds.opening() == 0
@@ -109,7 +113,7 @@ public final class Timing {
 
     /** How long to leave a process alone that has been sent the messages of the round again. */
     long pause(int round) {
-        return asked(round, kinds.place(round), 0);
+        return initial(round, kinds.place(round));
     }
 
     void ranOut(int kind) {
@@ -161,7 +165,18 @@ public final class Timing {
         /** So many ended instances are remembered, by the lower bits of their numbers. */
         private static final int REMEMBERED = 256;
 
-        private record Ended(long number, int round, Timing timing, Peers others) {}
+        /** It is used again for a later instance, so that an end allocates nothing. */
+        private static final class Ended {
+            final Timing timing;
+            final Peers others;
+            long number;
+            int round;
+
+            Ended(Timing like, int n) {
+                timing = new Timing(like.timeouts, like.kinds);
+                others = new Peers(n, CatchUp.never());
+            }
+        }
 
         private final ProcessContext<?> context;
         private final @Nullable Ended[] ended;
@@ -175,8 +190,16 @@ public final class Timing {
         /** The machine of an instance has ended, and will be reused. */
         public void ended(long number, RoundMachine<?> machine) {
             if (ended.length > 0) {
-                ended[(int) number & (REMEMBERED - 1)] =
-                        new Ended(number, machine.current, machine.timing.copy(), machine.others.copy());
+                int place = (int) number & (REMEMBERED - 1);
+                Ended it = ended[place];
+                if (it == null) {
+                    it = new Ended(machine.timing, context.n);
+                    ended[place] = it;
+                }
+                it.number = number;
+                it.round = machine.current;
+                machine.timing.copyTo(it.timing);
+                machine.others.copyTo(it.others);
             }
         }
 

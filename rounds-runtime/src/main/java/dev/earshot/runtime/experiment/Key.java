@@ -90,7 +90,7 @@ public enum Key {
             "same",
             "same, or " + Models.LOSSES),
     /** How long rounds stay open. */
-    TIMEOUT("timeout", "How long rounds stay open", Policies.USUAL_TIMEOUT, Models.TIMEOUTS),
+    TIMEOUT("timeout", "How long rounds stay open", Policies.defaultTimeout(), Models.TIMEOUTS),
     /** Whether a round may close before that. */
     CLOSE("close", "Whether a round may close before that", "enough", Policies.CLOSINGS),
     /** When a process that is behind closes its round. */
@@ -144,7 +144,9 @@ public enum Key {
             "synchroniser",
             "What closes rounds, in place of catch-up",
             "default",
-            "default, broadcast, relayed, or class: and the name of a class that implements Synchroniser");
+            "default, broadcast, relayed, or class: and the name of a class that implements Synchroniser"),
+    /** Which release's rules the runtime follows. */
+    RULES("rules", "The release whose rules the runtime follows", "0.6", "0.6, or 0.5 to repeat an earlier study");
 
     /** Keys whose values may name a class or a file. */
     static final List<Key> WITH_CONTENT = List.of(DELAY, LATER_DELAY, TIMEOUT, JOURNAL, LOSS, LATER_LOSS, SYNCHRONISER);
@@ -186,6 +188,11 @@ public enum Key {
         return byDefault;
     }
 
+    /** Its value in results that do not name it: its default at the time when it did not exist. */
+    public String ifUnnamed() {
+        return this == RULES ? "0.5" : byDefault;
+    }
+
     /** What values it can have, for messages. */
     public String allowed() {
         return allowed;
@@ -214,12 +221,12 @@ public enum Key {
      * out unless it is used, so that folders and reports that were made without it stay the same.
      */
     public boolean isNamed(List<String> values) {
-        return !isOptional() || !values.equals(List.of(byDefault));
+        return !isOptional() || !values.equals(List.of(ifUnnamed()));
     }
 
     /** Whether the seeds of a run depend on this value. */
     boolean isInSeed(String value) {
-        if (this == WARM_UP || this == RANDOM_NUMBERS) {
+        if (this == WARM_UP || this == RANDOM_NUMBERS || this == RULES) {
             return false;
         }
         return !LATER_ADDED.contains(this) || !value.equals(byDefault);

@@ -17,6 +17,7 @@ import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.progress.FormerRules;
 import dev.earshot.runtime.sim.Simulation;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
@@ -214,7 +215,10 @@ public record Parameters(
             Plan plan = plan(group, network);
             ClockModel speeds = speeds(group);
             String inputs = read(Key.INPUTS, text -> oneOf(text, "different", "equal", "random"));
-            TimeoutPolicy timer = read(Key.TIMEOUT, models::timeout);
+            TimeoutPolicy chosen = read(Key.TIMEOUT, models::timeout);
+            TimeoutPolicy timer = read(
+                    Key.RULES,
+                    text -> oneOf(text, "0.5", "0.6").equals(Key.RULES.byDefault()) ? chosen : new FormerRules(chosen));
             TimeoutPolicy timeout = read(
                     Key.SYNCHRONISER,
                     text -> models.synchronised(

@@ -22,6 +22,22 @@ public final class Setting {
         this.parameters = parameters;
     }
 
+    /**
+     * This setting with other values for some keys, but not for the algorithm.
+     *
+     * @throws IllegalArgumentException if a value is wrong
+     */
+    public Setting with(Map<Key, String> others) {
+        Map<Key, String> changed = new LinkedHashMap<>(texts);
+        changed.putAll(others);
+        Parameters.Reading reading = new Parameters.Reading(changed, (text, n) -> protocol(), models);
+        Parameters read = reading.parameters();
+        reading.problems.forEach((key, problem) -> {
+            throw new IllegalArgumentException(key.word() + " is '" + changed.get(key) + "': " + problem);
+        });
+        return new Setting(index, changed, read, models);
+    }
+
     /** Its place in the grid, counted from 0. */
     public int index() {
         return index;
@@ -77,9 +93,7 @@ public final class Setting {
             if (parameters.design().paired() || !entry.getKey().isInSeed(entry.getValue())) {
                 continue;
             }
-            // a file that names no rule keeps its seeds, and so is paired with the former default
-            boolean isSwift = entry.getKey() == Key.CATCH_UP && entry.getValue().equals("swift");
-            String text = entry.getKey().word() + "=" + (isSwift ? "first" : entry.getValue()) + "\n";
+            String text = entry.getKey().word() + "=" + FormerDefaults.inSeed(entry.getKey(), entry.getValue()) + "\n";
             for (int i = 0; i < text.length(); i++) {
                 hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
             }

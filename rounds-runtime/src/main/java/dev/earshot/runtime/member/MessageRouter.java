@@ -52,9 +52,12 @@ final class MessageRouter<P extends RoundProcess<?, ?>> {
         }
         RoundMachine<P> machine = turn.of(it);
         long clock = turn.clock();
-        if (it.result != null && !it.gone.isEmpty() && asks(kind) && round >= machine.round() && context.tells()) {
+        if (it.result != null && asks(kind) && context.tells()) {
             // those that remain may be too few to take the sender through further rounds
-            outbox.post(from, Batch.TOLD, number, 0, it.result, turn.now());
+            boolean deserted = !it.gone.isEmpty() && round >= machine.round();
+            if (deserted || machine.owesResult(round, clock)) {
+                outbox.post(from, Batch.TOLD, number, 0, it.result, turn.now());
+            }
         }
         if (kind < Batch.PRESENT) {
             machine.received(from, round, PROGRESS[kind - Batch.ROUND], arriving(it, from, round, payload), clock);

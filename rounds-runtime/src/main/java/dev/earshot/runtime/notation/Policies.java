@@ -30,10 +30,24 @@ public final class Policies {
     private static final List<Closing> NAMED =
             List.of(Closing.ENOUGH, Closing.ALL, Closing.quorum(), Closing.COORDINATOR, Closing.TIMEOUT_ONLY);
 
-    /** The timeouts where none are given. */
+    /**
+     * The timeouts where none were given, up to release 0.5.0.
+     *
+     * @deprecated use {@link #defaultTimeout}, which recovers from overload
+     */
+    @Deprecated(since = "0.6.0")
     public static final String USUAL_TIMEOUT = "backoff(100ms, factor 2, cap 2s)";
 
     private Policies() {}
+
+    /**
+     * The timeouts where none are given, as a text for {@link #timeout}. A later release may choose others.
+     *
+     * @since 0.6.0
+     */
+    public static String defaultTimeout() {
+        return "elastic(100ms, factor 2, cap 2s)";
+    }
 
     /** How long rounds stay open, in one of the forms of {@link #TIMEOUTS}. */
     public static TimeoutPolicy timeout(String text) {
@@ -48,6 +62,8 @@ public final class Policies {
             case "phases/3" -> TimeoutPolicy.phases(call.span(0, "initial"), call.span(1, "step"), call.span(2, "cap"));
             case "backoff/3" ->
                 TimeoutPolicy.backoff(call.span(0, "initial"), call.number(1, "factor"), call.span(2, "cap"));
+            case "elastic/3" ->
+                TimeoutPolicy.elastic(call.span(0, "initial"), call.number(1, "factor"), call.span(2, "cap"));
             case "backoff/4" ->
                 TimeoutPolicy.backoff(
                         call.span(0, "initial"),

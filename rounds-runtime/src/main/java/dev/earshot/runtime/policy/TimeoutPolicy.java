@@ -47,6 +47,16 @@ public interface TimeoutPolicy {
         return new DecayingTimeout(initial, factor, cap, decay);
     }
 
+    /**
+     * A back-off within each instance, whose timeouts stretch while the process's recent rounds need, on average, more than
+     * two thirds of the initial one. So an overloaded group does not time out on messages that are only queued.
+     *
+     * @since 0.6.0
+     */
+    static TimeoutPolicy elastic(Duration initial, double factor, Duration cap) {
+        return new ElasticTimeout(initial, factor, cap);
+    }
+
     /** Rounds never time out. */
     static TimeoutPolicy never() {
         return new NoTimeout();

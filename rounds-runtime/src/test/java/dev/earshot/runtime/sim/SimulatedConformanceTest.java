@@ -14,6 +14,8 @@ import dev.earshot.runtime.notation.Policies;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.runtime.progress.FormerRules;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.toy.ToyBenOr;
@@ -97,9 +99,11 @@ class SimulatedConformanceTest {
         return episodes;
     }
 
+    private UnaryOperator<TimeoutPolicy> rules = UnaryOperator.identity();
+
     private <P extends RoundProcess<?, ?>> Simulation<P> simulation(
             Protocol<P> protocol, DrawnNetwork network, int n, long seed) {
-        RoundPolicy policy = RoundPolicy.of(Policies.timeout(TIMEOUTS.get((int) (seed % TIMEOUTS.size()))))
+        RoundPolicy policy = RoundPolicy.of(rules.apply(Policies.timeout(TIMEOUTS.get((int) (seed % TIMEOUTS.size())))))
                 .withClosing(CLOSINGS.get((int) (seed % CLOSINGS.size())))
                 .withCatchUp(CATCH_UPS.get((int) (seed / 7 % CATCH_UPS.size())))
                 .acknowledgingSynchrony();
@@ -218,16 +222,33 @@ class SimulatedConformanceTest {
                 .toString();
     }
 
-    /** The text is that of every JDK: whoever changes what is drawn changes it, and says so. */
-    @Test
-    void the_same_seeds_give_the_same_runs_on_every_machine() throws NoSuchAlgorithmException {
+    private String fingerprint() throws NoSuchAlgorithmException {
         List<String> lines = IntStream.range(0, 300).mapToObj(this::line).collect(Collectors.toList());
 
         byte[] hash = MessageDigest.getInstance("SHA-256")
                 .digest(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
-        assertThat(String.join("\n", lines.subList(0, 6)) + "\n"
-                        + HexFormat.of().formatHex(hash))
-                .isEqualTo("""
+        return String.join("\n", lines.subList(0, 6)) + "\n" + HexFormat.of().formatHex(hash);
+    }
+
+    /** The text is that of every JDK: whoever changes what is drawn changes it, and says so. */
+    @Test
+    void the_same_seeds_give_the_same_runs_on_every_machine() throws NoSuchAlgorithmException {
+        assertThat(fingerprint()).isEqualTo("""
+                0:false@128217351 false@129667076 false@134279735 false@129417713 messages 276 late 94
+                1:- false@44962165 false@39564734 false@65201066 messages 251 late 15
+                2:false@244002648 false@243634919 false@221345064 false@229856954 messages 352 late 32
+                3:true@244323970 true@263277322 true@167323970 true@165437082 messages 225 late 78
+                4:- - - - messages 143 late 47
+                5:false@22016700 false@22016700 false@22016700 false@22016700 messages 144 late 30
+                b3eea4c5e6874af8fde791f4c915a698dae85550e8119d5125c88cb046cc1e85""");
+    }
+
+    /** Release 0.5.0 gave this text, and it never changes. */
+    @Test
+    void the_former_rules_give_the_runs_of_their_release() throws NoSuchAlgorithmException {
+        rules = FormerRules::new;
+
+        assertThat(fingerprint()).isEqualTo("""
                 0:false@128217351 false@129667076 false@134279735 false@129417713 messages 268 late 94
                 1:- false@44962165 false@39564734 false@65201066 messages 256 late 15
                 2:false@243652992 false@259128417 false@221345064 false@229856954 messages 357 late 36

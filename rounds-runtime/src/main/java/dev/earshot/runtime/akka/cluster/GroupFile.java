@@ -206,7 +206,7 @@ final class GroupFile {
 
     private RoundPolicy policy() {
         RoundPolicy policy = RoundPolicy.of(
-                        notation("timeout", Policies.USUAL_TIMEOUT, Policies::timeout, Policies.TIMEOUTS))
+                        notation("timeout", Policies.defaultTimeout(), Policies::timeout, Policies.TIMEOUTS))
                 .withClosing(notation("close", "enough", Policies::closing, Policies.CLOSINGS))
                 .withCatchUp(notation("catch-up", "swift", Policies::catchUp, "swift, " + Policies.CATCH_UPS));
         return section.hasPath("synchronous") && section.getBoolean("synchronous")

@@ -68,7 +68,7 @@ public final class Columns {
         List<String> values = new ArrayList<>();
         for (Key key : Key.values()) {
             String text = texts.next();
-            values.add(text.isEmpty() && key.isOptional() ? key.byDefault() : text);
+            values.add(text.isEmpty() && key.isOptional() ? key.ifUnnamed() : text);
         }
         return values;
     }

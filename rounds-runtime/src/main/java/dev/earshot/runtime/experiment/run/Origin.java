@@ -5,6 +5,7 @@ import dev.earshot.runtime.experiment.Key;
 import dev.earshot.specs.lockstep.CodeIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,15 +77,17 @@ public final class Origin {
 
     /** Whether the folder has a study in which the key has just this value. */
     public static boolean has(Path folder, Key key, String value) {
-        boolean[] found = {false};
+        List<String> named = new ArrayList<>();
         try {
-            ResultLines.read(
-                    folder.resolve(ResultFolder.IDENTITY),
-                    (line, number) -> found[0] |= line.equals(key.word() + ": " + List.of(value)));
+            ResultLines.read(folder.resolve(ResultFolder.IDENTITY), (line, number) -> {
+                if (line.startsWith(key.word() + ": ")) {
+                    named.add(line);
+                }
+            });
         } catch (IOException e) {
             // there is no study, or opening the folder reports why it cannot be read
             return false;
         }
-        return found[0];
+        return named.isEmpty() ? !key.isNamed(List.of(value)) : named.contains(key.word() + ": " + List.of(value));
     }
 }

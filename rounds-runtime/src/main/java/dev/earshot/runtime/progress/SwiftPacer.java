@@ -1,17 +1,12 @@
-package dev.earshot.runtime.policy;
+package dev.earshot.runtime.progress;
 
-import dev.earshot.specs.api.Internal;
-import org.jspecify.annotations.NullMarked;
+import dev.earshot.runtime.policy.Synchroniser;
 
 /**
- * The default synchroniser. A process that is far behind catches up at once. One that is a round or two behind
+ * Closes quick rounds by default. A process that is far behind catches up at once. One that is a round or two behind
  * has probably seen a message overtake another, so it waits a few message delays first (F. Borran, M. Hutle, N. Santos,
  * A. Schiper, "Swift algorithms for repeated consensus", SRDS 2010).
- *
- * @hidden
  */
-@Internal
-@NullMarked
 public final class SwiftPacer implements Synchroniser.Pacer {
     /** The time until a process first lags estimates a message delay. It waits this many times as long. */
     private static final int DELAYS = 10;

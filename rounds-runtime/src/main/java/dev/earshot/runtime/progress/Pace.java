@@ -1,0 +1,186 @@
+package dev.earshot.runtime.progress;
+
+import dev.earshot.runtime.policy.Closing;
+import dev.earshot.runtime.policy.RoundPolicy;
+import dev.earshot.runtime.policy.TimeoutPolicy;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which rules of this package apply to one process in one instance. Most instances end before any does, so each is made
+ * when it is first needed. Times are nanoseconds on the process's own clock.
+ */
+public final class Pace {
+    /** An instance falls back when it has taken this many times its first timeout. */
+    private static final int PATIENCE = 10;
+
+    /** It does not fall back before this phase. */
+    private static final int FIRST_PHASE = 2;
+
+    private final Regime regime;
+    private final @Nullable Blocks blocks;
+    private final Positions others;
+    private final int self;
+    private final int kept;
+    private final boolean closesEarly;
+
+    private @Nullable TimedRounds timed;
+    /** The same while the current round is timed. */
+    private @Nullable TimedRounds timing;
+
+    private @Nullable Retention retention;
+    private @Nullable Reports reports;
+    private long startedAt;
+    /** The timeout of the first round that had to wait; 0 until then. */
+    private long firstTimeout;
+    /** Whether another process has fallen back. */
+    private boolean isCalled;
+
+    /**
+     * For the instances that one machine runs, one after the other.
+     *
+     * @param blocks null unless instances fall back
+     * @param waits whether the algorithm is a waiting one
+     */
+    public Pace(Regime regime, @Nullable Blocks blocks, RoundPolicy policy, Positions others, int self, boolean waits) {
+        this.regime = regime;
+        this.blocks = blocks;
+        this.others = others;
+        this.self = self;
+        this.kept = waits ? policy.repeat() : 0;
+        this.closesEarly = policy.closing().rule() != Closing.Rule.TIMEOUT_ONLY;
+    }
+
+    /** An instance begins, or is resumed. */
+    public void start(long now) {
+        timed = isSynchronous() ? new SynchronousRounds(regime, closesEarly, now) : null;
+        timing = null;
+        retention = null;
+        reports = null;
+        startedAt = now;
+        firstTimeout = 0;
+        isCalled = false;
+    }
+
+    /** Whether all rounds are timed. Their timeouts must be equal at all processes, so the policy learns nothing. */
+    public boolean isSynchronous() {
+        return regime.timing() == Regime.Timing.ALWAYS;
+    }
+
+    /** Whether the current round is timed. */
+    public boolean isTimed() {
+        return timing != null;
+    }
+
+    /** Whether the process knows that round to be timed. */
+    public boolean isTimed(int round) {
+        return timed != null && timed.isTimed(round);
+    }
+
+    /** Whether the instance has fallen back, and so sends something to everybody in each round. */
+    public boolean hasFallenBack() {
+        return timed instanceof Fallback;
+    }
+
+    /** Whether the instance has taken so long that quick rounds will probably not finish it. */
+    public boolean hasTakenTooLong(long now) {
+        return firstTimeout > 0 && now - startedAt >= PATIENCE * firstTimeout;
+    }
+
+    /**
+     * A message came.
+     *
+     * @param isNews whether the sender had not been heard of in that round or a later one
+     * @param isEmpty whether it says only that the sender has nothing for this process
+     */
+    public void heard(int from, int round, boolean isNews, boolean isEmpty, long now) {
+        if (timed != null) {
+            timed.heard(from, round, isNews, now);
+        } else if (isEmpty && kept == 0) {
+            isCalled = true;
+        }
+    }
+
+    /** Another process has entered the round because the time of the one before was over. */
+    public void timedOutInto(int from, int round) {
+        if (timed != null) {
+            timed.timedOutInto(from, round);
+        }
+    }
+
+    /** A round opens. Returns whether a block of the fallback begins with it. */
+    public boolean open(int round, long now) {
+        if (timed == null && round < FIRST_PHASE) {
+            return false;
+        }
+        if (timed == null
+                && blocks != null
+                && (isCalled || hasTakenTooLong(now))
+                && blocks.order().phase(round) >= FIRST_PHASE) {
+            timed = new Fallback(regime, blocks, others, self, kept, now);
+        }
+        if (retention == null
+                && kept >= Retention.LEAST_ROUNDS
+                && round + 1 >= kept
+                && firstTimeout < TimeoutPolicy.LONGEST.toNanos()
+                && !regime.isFormer()) {
+            retention = new Retention(regime.n(), self, kept, others);
+        }
+        if (timed == null) {
+            return false;
+        }
+        boolean wasTimed = isTimed();
+        timing = timed.isTimed(round) ? timed : null;
+        timed.opened(round, now);
+        return isTimed() && !wasTimed && hasFallenBack();
+    }
+
+    /** The timeout of the current round starts. */
+    public void arm(long timeout, long now) {
+        firstTimeout = firstTimeout == 0 ? timeout : firstTimeout;
+        if (timed != null) {
+            timed.arm(timeout, now);
+        }
+    }
+
+    /** How long the next timer of a round with this timeout runs. */
+    public long interval(long timeout, long now) {
+        return timing == null ? timeout : timing.interval(now);
+    }
+
+    /** A timer ran out. Returns whether the timeout is over; if it is not, the process repeats its messages. */
+    public boolean tick() {
+        return timing == null || timing.tick();
+    }
+
+    /** The timeout of the round is over. */
+    public void timedOut(int round) {
+        if (retention != null) {
+            retention.timedOut(round);
+        }
+    }
+
+    /** Whether the process may leave the round, and so forget its oldest one. */
+    public boolean mayLeave(int round) {
+        return retention == null || retention.mayLeave(round);
+    }
+
+    /** Whether the others have left the current timed round behind. */
+    public boolean isOvertaken() {
+        return timing != null && timing.isOvertaken();
+    }
+
+    /** Whether the current round ends because nobody is left to wait for, given who has been heard of in it. */
+    public boolean isComplete(IntPredicate heard, long now) {
+        return timed != null && (isTimed() || timed.isHopeful()) && timed.isComplete(heard, now);
+    }
+
+    /** Whether a result that another process told can be believed. */
+    public boolean isConfirmed(int from, Object value) {
+        if (regime.liars() == 0) {
+            return true;
+        }
+        reports = reports == null ? new Reports(regime.liars()) : reports;
+        return reports.confirm(from, value);
+    }
+}
