@@ -66,6 +66,8 @@ open module dev.earshot.runtime {
     exports dev.earshot.runtime.identity to
             dev.earshot.cli,
             dev.earshot.log;
+    exports dev.earshot.runtime.stall to
+            dev.earshot.cli;
     exports dev.earshot.runtime.statistics to
             dev.earshot.cli;
     exports dev.earshot.runtime.text to

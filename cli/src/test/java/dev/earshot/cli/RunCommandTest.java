@@ -208,8 +208,9 @@ class RunCommandTest {
                 millis -> run("LastVoting", "--n", "3", "--loss", "1", "--limit", millis + "ms"));
 
         assertThat(ran.out())
-                .contains("  undecided: 1 instance had no decision of every process in time; try a longer --limit or"
-                        + " another --timeout\n")
+                .contains(
+                        "  undecided: 1 instance had no decision of every process in time\n    it ended with p0 in round ")
+                .contains("they come once the faults have ended, so try a longer --limit\n")
                 .contains("RESULT instances=1 decided=0 undecided=1 refuted=0 rounds=0 ");
         assertThat(ran.exit()).isEqualTo(2);
     }

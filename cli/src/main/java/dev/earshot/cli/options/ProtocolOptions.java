@@ -17,6 +17,11 @@ public final class ProtocolOptions {
     @Mixin
     ParameterOption parameters;
 
+    /** The algorithm's name, as it was given. */
+    public String name() {
+        return name;
+    }
+
     /**
      * The algorithm for a group of n.
      *

@@ -4,11 +4,16 @@ import dev.earshot.runtime.akka.ClaimBrokenException;
 import dev.earshot.runtime.akka.Decisions;
 import dev.earshot.runtime.akka.NobodyLeftException;
 import dev.earshot.runtime.core.ProcessFailure;
+import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.monitor.UnfinishedRun;
+import dev.earshot.runtime.stall.Diagnosis;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.StateFields;
 import java.util.IntSummaryStatistics;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -26,6 +31,8 @@ final class InstanceCounts {
     private ProcessFailure failure;
     private Decisions<Object> failing;
     private Looked looked = Looked.NOTHING;
+    private RunRecord unfinished;
+    private PidSet down = PidSet.empty();
     private Throwable unexpected;
     private String unwatched;
     private boolean stuck;
@@ -44,9 +51,35 @@ final class InstanceCounts {
             broken = broken == null ? claim.run() : broken;
         } else if (cause == null) {
             add(decisions);
+        } else if (cause instanceof UnfinishedRun run) {
+            unfinished(run.record());
         } else if (!(cause instanceof CancellationException || cause instanceof NobodyLeftException)) {
             fail(cause);
         }
+    }
+
+    /** An instance had no decisions. */
+    synchronized void unfinished(RunRecord record) {
+        // the one that got furthest shows most
+        if (unfinished == null || record.rounds() > unfinished.rounds()) {
+            unfinished = record;
+        }
+    }
+
+    /** These processes had crashed when the run ended. */
+    synchronized void down(PidSet processes) {
+        down = processes;
+    }
+
+    /** Why an instance was not decided; nothing if the run ended for another reason. */
+    synchronized List<String> whyUndecided(Setting setting) {
+        return unfinished == null || isOver() || stuck
+                ? List.of()
+                : Diagnosis.of(
+                        setting.protocol(),
+                        setting,
+                        unfinished,
+                        PidSet.all(unfinished.n()).minus(down));
     }
 
     /** What became of an instance cannot be told, because of this. */

@@ -137,7 +137,8 @@ public final class ProposeCommand extends Question {
                     instances,
                     tally,
                     console.clock().getAsLong() - start,
-                    "in '" + group.name() + "', from number " + first);
+                    "in '" + group.name() + "', from number " + first,
+                    List.of());
             if (results.different != null) {
                 return ran.disagreed(results.different);
             }

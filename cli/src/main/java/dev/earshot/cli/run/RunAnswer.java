@@ -40,9 +40,16 @@ import java.util.stream.Collectors;
  * @param instances how many were asked for
  * @param nanos how long it took
  * @param where what ran it, as in "on Akka"
+ * @param why why an instance was not decided, if that is known
  */
 record RunAnswer<P extends RoundProcess<?, ?>>(
-        Protocol<P> protocol, List<Object> inputs, int instances, InstanceCounts tally, long nanos, String where) {
+        Protocol<P> protocol,
+        List<Object> inputs,
+        int instances,
+        InstanceCounts tally,
+        long nanos,
+        String where,
+        List<String> why) {
     /**
      * No claim was false; undecided if some instance was not decided in time.
      *
@@ -65,11 +72,11 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
                     + " had not begun when it ended; try a longer --limit or fewer --instances\n");
         }
         if (begun > tally.decided()) {
-            text.append(
-                    "  undecided: " + Words.count(begun - tally.decided(), "instance")
-                            + (tally.unwatched().isPresent()
-                                    ? " had no result; earshot status shows whether members are down or still at work\n"
-                                    : " had no decision of every process in time; try a longer --limit or another --timeout\n"));
+            text.append("  undecided: " + Words.count(begun - tally.decided(), "instance")
+                    + (tally.unwatched().isPresent()
+                            ? " had no result; earshot status shows whether members are down or still at work\n"
+                            : " had no decision of every process in time\n"));
+            why.forEach(line -> text.append("    ").append(line).append('\n'));
         }
         if (tally.isStuck()) {
             text.append("  a process had not come back from its code " + RunCommand.PATIENCE.toSeconds()
@@ -242,6 +249,9 @@ record RunAnswer<P extends RoundProcess<?, ?>>(
         data.put("first", tally.first().map(it -> (Object) outcomes(it)).orElse(null));
         data.put("looked", Words.data(tally.looked()));
         data.put("facts", facts.map(RunAnswer::data).orElse(null));
+        if (!why.isEmpty()) {
+            data.put("whyUndecided", why);
+        }
         data.put("refutation", refutation.orElse(null));
         return data;
     }

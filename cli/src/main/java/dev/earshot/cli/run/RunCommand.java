@@ -23,6 +23,8 @@ import dev.earshot.runtime.experiment.processes.ProcessGroup;
 import dev.earshot.runtime.experiment.run.FaultyGroup;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
@@ -142,7 +144,8 @@ public final class RunCommand extends Question {
                         instances,
                         tally,
                         nanos,
-                        processes ? "on " + Words.count(group.n, "JVM") : "on Akka"));
+                        processes ? "on " + Words.count(group.n, "JVM") : "on Akka",
+                        tally.whyUndecided(setting)));
     }
 
     /** Gives how long the instances took, without the start of the JVMs. */
@@ -155,14 +158,14 @@ public final class RunCommand extends Question {
             new Proposer(jvms::propose, values, instances, inFlight, setting.limit(), this::isInterrupted)
                     .run(new InstanceCounts(), console);
             long nanos = console.clock().getAsLong() - start;
-            jvms.down()
-                    .forEach(
-                            p -> console.err()
-                                    .println(
-                                            "note: " + p
-                                                    + " was killed and was not back when the run ended, so nobody waited for its results"));
+            List<Pid> down = jvms.down();
+            tally.down(PidSet.of(down.toArray(Pid[]::new)));
+            down.forEach(p -> console.err()
+                    .println("note: " + p
+                            + " was killed and was not back when the run ended, so nobody waited for its results"));
             jvms.examine(it -> {
                 tally.begin();
+                it.record().filter(record -> it.decisions().isEmpty()).ifPresent(tally::unfinished);
                 tally.looked(tally.looked().plus(it.looked()));
                 it.broken()
                         .ifPresentOrElse(
@@ -196,6 +199,7 @@ public final class RunCommand extends Question {
         } finally {
             stop(faulty, tally);
         }
+        tally.down(faulty.crashed());
         // when it has stopped all has been looked at
         tally.looked(faulty.group().looked());
     }

@@ -27,8 +27,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The result of simulated runs. */
-record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting setting) {
+/**
+ * The result of simulated runs.
+ *
+ * @param why why the first undecided run was not decided
+ */
+record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting setting, List<String> why) {
     /**
      * No claim was false; undecided if some run was not decided in time.
      *
@@ -49,8 +53,9 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         }
         if (undecided > 0) {
             text.append("  undecided: " + Words.count(undecided, "run") + " left a live process undecided after "
-                    + setting.texts().get(Key.LIMIT) + " of virtual time; try a longer --limit or another --timeout,"
-                    + " or override enough() where a round needs more messages than it waits for\n");
+                    + setting.texts().get(Key.LIMIT) + " of virtual time"
+                    + (all.runs() > 1 ? "; the first has seed " + (all.seed() + all.firstUndecided()) : "") + "\n");
+            why.forEach(line -> text.append("    ").append(line).append('\n'));
         }
         replay.ifPresent(command -> text.append("  replay:  ").append(command).append('\n'));
         return RunAnswer.account(
@@ -195,6 +200,9 @@ record SimulateAnswer<P extends RoundProcess<?, ?>>(Simulated<P> all, Setting se
         data.put("first", outcomes());
         data.put("looked", Words.data(all.looked()));
         data.put("facts", facts.map(RunAnswer::data).orElse(null));
+        if (!why.isEmpty()) {
+            data.put("whyUndecided", why);
+        }
         data.put("refutation", refutation.orElse(null));
         return data;
     }

@@ -25,6 +25,7 @@ import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.experiment.run.SingleInstance;
 import dev.earshot.runtime.monitor.BrokenRun;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.stall.Diagnosis;
 import dev.earshot.runtime.worker.RemoteWorkers;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
@@ -79,6 +80,13 @@ public final class SimulateCommand extends Question implements Shardable {
             description = "How many runs at a time (default: one for each core). Results do not depend on it.")
     Integer threads;
 
+    @Option(
+            names = "--worst",
+            description = "Search --runs schedules (default: " + WorstSchedule.RUNS + ") for one that leaves a process"
+                    + " undecided on a stable network, with delays up to --delay (default: " + WorstSchedule.BOUND
+                    + "), and print the worst as a command.")
+    boolean worst;
+
     @Mixin
     WorkersOption workers;
 
@@ -121,6 +129,12 @@ public final class SimulateCommand extends Question implements Shardable {
             throws InterruptedException {
         List<Object> values = options.values(algorithm, group.n);
         Simulated<P> all = new Simulated<>(algorithm, values, seed);
+        if (worst) {
+            WorstSchedule found = WorstSchedule.search(console, spec, setting, all, runs, this::isInterrupted);
+            Simulated<P> one = new Simulated<>(algorithm, found.found().worst().inputs(), seed);
+            one.add(one.maker(found.setting()).run(0, () -> false));
+            return found.around(answer(console, found.setting(), one), protocol);
+        }
         Optional<Shard> shard = sharding.shard(spec);
         Optional<Shards> shards = sharding.merged();
         if (shard.isPresent() || shards.isPresent()) {
@@ -134,7 +148,18 @@ public final class SimulateCommand extends Question implements Shardable {
         } else {
             simulate(console, setting, all);
         }
-        return answer(console, algorithm, new SimulateAnswer<>(all, setting));
+        return answer(console, setting, all);
+    }
+
+    /** Only the first run is kept, so a later one is made again. */
+    private <P extends RoundProcess<?, ?>> List<String> whyUndecided(Setting setting, Simulated<P> all) {
+        int number = all.firstUndecided();
+        if (number < 0 || all.failing().isPresent() || isInterrupted()) {
+            return List.of();
+        }
+        SingleInstance<P> run = number == 0 ? all.first() : all.maker(setting).run(number, this::isInterrupted);
+        RunRecord record = run.episode().record();
+        return Diagnosis.of(all.protocol(), setting, record, Diagnosis.live(record));
     }
 
     private <P extends RoundProcess<?, ?>> void simulate(Console console, Setting setting, Simulated<P> all)
@@ -184,9 +209,9 @@ public final class SimulateCommand extends Question implements Shardable {
     }
 
     /** Executes what was recorded once more, in lock-step: only what was executed there is shown. */
-    private <P extends RoundProcess<?, ?>> Answer answer(
-            Console console, Protocol<P> algorithm, SimulateAnswer<P> found) {
-        Simulated<P> all = found.all();
+    private <P extends RoundProcess<?, ?>> Answer answer(Console console, Setting setting, Simulated<P> all) {
+        Protocol<P> algorithm = all.protocol();
+        SimulateAnswer<P> found = new SimulateAnswer<>(all, setting, whyUndecided(setting, all));
         RunRecord record = all.first().episode().record();
         Optional<SingleInstance<P>> failing = all.failing();
         Trace trace = failing.flatMap(instance -> instance.episode().broken())

@@ -25,6 +25,7 @@ final class Simulated<P extends RoundProcess<?, ?>> {
     private SingleInstance<P> failing;
     private long messages;
     private int runs;
+    private int firstUndecided = -1;
     private int broken;
     private int mostRounds;
 
@@ -50,6 +51,7 @@ final class Simulated<P extends RoundProcess<?, ?>> {
     }
 
     void add(SingleInstance.Brief run) {
+        firstUndecided = firstUndecided < 0 && run.decided().isEmpty() ? runs : firstUndecided;
         runs++;
         mostRounds = Math.max(mostRounds, run.rounds());
         messages += run.messages();
@@ -81,6 +83,11 @@ final class Simulated<P extends RoundProcess<?, ?>> {
 
     int runs() {
         return runs;
+    }
+
+    /** The number of the first run without a decision; -1 if there is none. */
+    int firstUndecided() {
+        return firstUndecided;
     }
 
     int decided() {

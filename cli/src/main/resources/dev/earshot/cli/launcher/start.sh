@@ -28,6 +28,7 @@ choose_options() {
       previous=
       for argument; do
         case $previous=$argument in
+          *=--worst) compiler=${compiler:+$inlining} ;;
           # from 20000 runs on
           --runs=[2-9]???? | --runs=[1-9]?????* | *=--runs=[2-9]???? | *=--runs=[1-9]?????*) compiler=${compiler:+$inlining} ;;
         esac

@@ -16,7 +16,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** A change to the bytecode of a method that takes effect only while its switch is on. */
-interface Edit {
+public interface Edit {
     /**
      * @param test makes code that leaves whether the switch is on
      * @return in how many places it has changed the method

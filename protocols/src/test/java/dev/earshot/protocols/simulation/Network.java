@@ -7,6 +7,7 @@ import dev.earshot.protocols.simulation.Coverage.Path;
 import dev.earshot.runtime.wire.Frame;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.ToLongBiFunction;
 
 /** Carries the bytes of frames. It may lose, repeat, delay and reorder them, and never alters or misdirects one. */
 final class Network {
@@ -25,6 +26,9 @@ final class Network {
     private final long[] cutUntil;
 
     private final long[] lastArrival;
+
+    /** Null while delays are random. */
+    private ToLongBiFunction<Integer, Integer> fixed;
 
     // chances in percent
     private int loss;
@@ -45,6 +49,11 @@ final class Network {
 
     private int chance(Fault fault, int... percent) {
         return world.scenario.faults().contains(fault) ? dice.among(percent) : 0;
+    }
+
+    /** From now on each link has a delay of its own, which does not vary. */
+    void fix(ToLongBiFunction<Integer, Integer> delays) {
+        fixed = delays;
     }
 
     void cut(int from, int to, long until) {
@@ -78,7 +87,8 @@ final class Network {
 
     private void carry(Packet packet, long departure) {
         long latency = world.scenario.latency();
-        long arrival = departure + dice.between(latency, 2 * latency);
+        long arrival = departure
+                + (fixed == null ? dice.between(latency, 2 * latency) : fixed.applyAsLong(packet.from(), packet.to()));
         if (happens(Fault.LONG_DELAY, longDelay)) {
             arrival += dice.spread(50 * MILLISECOND, 5 * SECOND);
         } else if (happens(Fault.REORDERING, reordering)) {

@@ -5,6 +5,7 @@ import dev.earshot.runtime.wire.Frame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The parts of one run, so that each can reach the others. */
 final class World {
@@ -23,8 +24,12 @@ final class World {
     final List<Host> hosts = new ArrayList<>();
 
     World(long seed, Coverage coverage, Consumer<String> reader) {
-        this.dice = new Dice(seed);
-        this.scenario = Scenario.draw(dice);
+        this(new Dice(seed), Scenario::draw, coverage, reader);
+    }
+
+    World(Dice dice, Function<Dice, Scenario> drawn, Coverage coverage, Consumer<String> reader) {
+        this.dice = dice;
+        this.scenario = drawn.apply(dice);
         this.n = scenario.n();
         this.blueprint = scenario.algorithm().blueprint(n, scenario.groups(), scenario.values());
         this.coverage = coverage;

@@ -9,6 +9,7 @@ import dev.earshot.runtime.monitor.CutWatch;
 import dev.earshot.runtime.monitor.Looked;
 import dev.earshot.runtime.monitor.Recorder;
 import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.monitor.UnfinishedRun;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.RoundProcess;
@@ -203,8 +204,11 @@ final class Pending<P extends RoundProcess<?, ?>, O> implements Proposal<P> {
             return Optional.of(withdrawn);
         }
         if (group.isStopped() && !results.hasFailure()) {
+            String message = "the group was stopped while instance " + number + " was under way";
             return Optional.of(
-                    new CancellationException("the group was stopped while instance " + number + " was under way"));
+                    recorder == null
+                            ? new CancellationException(message)
+                            : new UnfinishedRun(message, recorder.record()));
         }
         return results.isEmpty() ? Optional.of(new NobodyLeftException(number)) : Optional.empty();
     }

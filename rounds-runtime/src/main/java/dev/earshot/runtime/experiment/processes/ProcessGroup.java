@@ -64,8 +64,13 @@ public final class ProcessGroup implements AutoCloseable {
      *
      * @param decisions what the client was told, with the record; empty if it had no answer
      * @param broken the first claim that was false, or where the run differs from that in lock-step
+     * @param record what the processes did; empty if its code does not terminate
      */
-    public record Examined(Optional<Decisions<Object>> decisions, Optional<BrokenRun> broken, Looked looked) {}
+    public record Examined(
+            Optional<Decisions<Object>> decisions,
+            Optional<BrokenRun> broken,
+            Looked looked,
+            Optional<RunRecord> record) {}
 
     private final Setting setting;
     private final int n;
@@ -298,14 +303,14 @@ public final class ProcessGroup implements AutoCloseable {
             CutWatch<P> watch = new CutWatch<>(protocol, record.inputs(), broken -> {});
             Recorder<P> recorder = recorders.get(i);
             if (!patience.ends(() -> recorder.replay(watch), REPLAY.plusMillis((long) n * record.rounds()))) {
-                each.accept(new Examined(Optional.empty(), Optional.empty(), Looked.NOTHING));
+                each.accept(new Examined(Optional.empty(), Optional.empty(), Looked.NOTHING, Optional.empty()));
                 continue;
             }
             Optional<Decisions<Object>> told = Optional.ofNullable(
                     some.get(i).decisions().exceptionally(cancelled -> null).join());
             Optional<Decisions<Object>> decisions =
                     recorded(lowest + i, told, recorder).filter(it -> isWhole(it, killed));
-            each.accept(new Examined(decisions, watch.broken(), watch.looked()));
+            each.accept(new Examined(decisions, watch.broken(), watch.looked(), Optional.of(record)));
         }
         return traffic;
     }

@@ -8,16 +8,19 @@ import dev.earshot.runtime.faults.Faults;
 import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.faults.Operated;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A recorded and watched group on Akka, with the faults of one setting. */
 public final class FaultyGroup implements AutoCloseable {
     private final Group<Object, Object> group;
     private final List<Incident> incidents;
+    private final AtomicReference<PidSet> crashed = new AtomicReference<>(PidSet.empty());
     private final ScheduledExecutorService operator = Executors.newSingleThreadScheduledExecutor();
 
     FaultyGroup(Parameters parameters, Parameters.Drawn drawn, Faults faults, long coins, int mostInstances) {
@@ -63,7 +66,7 @@ public final class FaultyGroup implements AutoCloseable {
 
     /** Starts injecting the planned faults, each at its time. Faults due at time 0 have happened when this returns. */
     public void begin() {
-        Target target = new Target(group);
+        Target target = new Target(group, crashed);
         for (Incident incident : incidents) {
             if (incident.at() == 0) {
                 incident.on(target);
@@ -71,6 +74,11 @@ public final class FaultyGroup implements AutoCloseable {
                 operator.schedule(() -> incident.on(target), incident.at(), TimeUnit.NANOSECONDS);
             }
         }
+    }
+
+    /** The processes that have crashed so far. Without journals, they are lost to the instances of that time. */
+    public PidSet crashed() {
+        return crashed.get();
     }
 
     /** Stops the group. */
@@ -81,9 +89,10 @@ public final class FaultyGroup implements AutoCloseable {
     }
 
     /** The group as a target of fault injection. */
-    private record Target(Group<?, ?> group) implements Operated {
+    private record Target(Group<?, ?> group, AtomicReference<PidSet> crashed) implements Operated {
         @Override
         public void crash(int process) {
+            crashed.updateAndGet(it -> it.with(Pid.of(process)));
             group.crash(Pid.of(process));
         }
 

@@ -1,0 +1,178 @@
+package dev.earshot.cli.run;
+
+import dev.earshot.cli.console.Console;
+import dev.earshot.cli.console.InputException;
+import dev.earshot.cli.console.ProgressBar;
+import dev.earshot.cli.console.Words;
+import dev.earshot.cli.options.ProtocolOptions;
+import dev.earshot.cli.options.SettingOptions;
+import dev.earshot.cli.options.ValueText;
+import dev.earshot.cli.report.Answer;
+import dev.earshot.cli.report.Exit;
+import dev.earshot.runtime.core.RefusedException;
+import dev.earshot.runtime.experiment.Key;
+import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.notation.NamedValues;
+import dev.earshot.runtime.stall.Adversities;
+import dev.earshot.runtime.stall.Fate;
+import dev.earshot.runtime.stall.Outage;
+import dev.earshot.runtime.stall.SimulatedTrial;
+import dev.earshot.runtime.stall.WorstSearch;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * What {@code simulate --worst} has found.
+ *
+ * @param setting that of the worst schedule
+ * @param bound the longest delay, as a text
+ */
+@NullMarked
+record WorstSchedule(WorstSearch.Found found, Setting setting, String bound, long seed) {
+    static final int RUNS = 1000;
+
+    /** Below half of the first default timeout, as a synchronous algorithm needs it. */
+    static final String BOUND = "40ms";
+
+    /** The keys that the search chooses, and the outages that {@code none} for each leaves out. */
+    private static final Map<Key, Outage.Kind> CHOSEN = Map.of(
+            Key.PARTITION, Outage.Kind.CUT,
+            Key.PAUSE, Outage.Kind.PAUSE,
+            Key.CRASH, Outage.Kind.CRASH,
+            Key.JOURNAL, Outage.Kind.RESTART);
+
+    /** Searches in the setting that the command's options describe. */
+    static <P extends RoundProcess<?, ?>> WorstSchedule search(
+            Console console, CommandSpec command, Setting base, Simulated<P> of, int runs, BooleanSupplier stop) {
+        for (String option : List.of("--change-at", "--workers", "--shard")) {
+            if (isGiven(command, option)) {
+                throw new InputException(option + " cannot be used with --worst; leave it out");
+            }
+        }
+        String bound = isGiven(command, "--delay") ? base.texts().getOrDefault(Key.DELAY, BOUND) : BOUND;
+        int count = isGiven(command, "--runs") ? runs : RUNS;
+        Protocol<P> protocol = of.protocol();
+        SimulatedTrial<P> trial = new SimulatedTrial<>(base, protocol, of.seed(), stop);
+        try (ProgressBar progress = new ProgressBar(console, "schedules", count)) {
+            Adversities schedules = new Adversities(
+                    protocol,
+                    of.inputs(),
+                    isGiven(command, "--inputs") ? List.of() : of.inputs(),
+                    duration(bound),
+                    outages(command, base),
+                    base.parameters().network().adversary().lies().liars());
+            WorstSearch.Found found = new WorstSearch(schedules, trial, stop).run(of.seed(), count, progress::done);
+            if (found.tried() == 0) {
+                throw new CancellationException("no run had come to its end");
+            }
+            return new WorstSchedule(found, trial.setting(found.worst()), bound, of.seed());
+        } catch (RefusedException | IllegalArgumentException e) {
+            throw new InputException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static boolean isGiven(CommandSpec command, String option) {
+        return command.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private static Duration duration(String bound) {
+        try {
+            return NamedValues.span(bound);
+        } catch (IllegalArgumentException e) {
+            throw new InputException(
+                    "--delay is '" + bound + "': with --worst it is the longest delay, one time such as " + BOUND, e);
+        }
+    }
+
+    private static Set<Outage.Kind> outages(CommandSpec command, Setting base) {
+        Set<Outage.Kind> kinds = EnumSet.allOf(Outage.Kind.class);
+        for (Key key : EnumSet.copyOf(CHOSEN.keySet())) {
+            if (!key.byDefault().equals(base.texts().get(key))) {
+                throw new InputException("--worst chooses --" + key.word() + " itself; leave it out, or give "
+                        + key.byDefault() + " to search without it");
+            } else if (isGiven(command, "--" + key.word())) {
+                kinds.remove(CHOSEN.get(key));
+            }
+        }
+        return kinds;
+    }
+
+    /** The answer of the search, around that of the worst schedule's run. */
+    Answer around(Answer run, ProtocolOptions protocol) {
+        Fate.Kind kind = found.fate().kind();
+        String again = protocol.classPath.command(arguments(protocol));
+        String text = "SEARCHED " + Words.count(found.tried(), "schedule") + " with delays up to " + bound + ": "
+                + finding() + "\n"
+                + (found.skipped() == 0
+                        ? ""
+                        : "  skipped: " + found.skipped() + " more, with too many messages during their outages\n")
+                + "  worst:   " + again + "\n" + run.text();
+        Map<String, Object> search = new LinkedHashMap<>();
+        search.put("worst", kind.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        search.put("schedules", found.tried());
+        search.put("blocked", found.blocked());
+        Map<String, Object> summary = new LinkedHashMap<>(search);
+        summary.putAll(run.summary());
+        search.put("skipped", found.skipped());
+        search.put("longestDelay", bound);
+        search.put("stableNanos", found.worst().stableAt());
+        search.put("command", again);
+        Map<String, Object> data = new LinkedHashMap<>(run.data());
+        data.put("search", search);
+        boolean isHidden = kind != Fate.Kind.DECIDED && run.exit() == Exit.HOLDS;
+        return new Answer(isHidden ? Exit.UNDECIDED : run.exit(), text, data, summary);
+    }
+
+    private String finding() {
+        return switch (found.fate().kind()) {
+            case SKIPPED, DECIDED ->
+                String.format(
+                        Locale.ROOT,
+                        "all were decided, the worst %.3f ms after its network was stable",
+                        found.fate().nanos() / 1e6);
+            case BLOCKED -> "none stalls, but in " + found.blocked() + " the algorithm itself blocks";
+            case STALLED -> "one stalls on a stable network";
+            case BROKE_ASSUMPTION -> "one breaks an assumption of the algorithm";
+            case FAILED -> "one refutes a claim";
+        };
+    }
+
+    private List<String> arguments(ProtocolOptions protocol) {
+        List<String> words = new ArrayList<>(List.of("simulate", protocol.name()));
+        setting.protocol().parameters().forEach((name, value) -> words.addAll(List.of("-P", name + "=" + value)));
+        words.addAll(List.of("--n", String.valueOf(found.worst().n())));
+        List<Object> inputs = found.worst().inputs();
+        if (!inputs.contains(null)) {
+            words.add("--inputs=" + inputs.stream().map(this::text).collect(Collectors.joining(",")));
+        }
+        if (seed != 0) {
+            words.add("--seed=" + seed);
+        }
+        if (setting.parameters().synchronous()) {
+            words.add("--synchronous");
+        }
+        setting.texts().forEach((key, text) -> {
+            if (SettingOptions.isOption(key) && !text.equals(key.byDefault())) {
+                words.addAll(List.of("--" + key.word(), text));
+            }
+        });
+        return words;
+    }
+
+    private String text(Object input) {
+        return setting.protocol().inputs().isReadable() ? input.toString() : ValueText.of(input);
+    }
+}

@@ -1,0 +1,169 @@
+package dev.earshot.protocols.progress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.runtime.experiment.Parameters;
+import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.sim.Episode;
+import dev.earshot.runtime.sim.Simulation;
+import dev.earshot.runtime.stall.Adversity;
+import dev.earshot.runtime.stall.Fate;
+import dev.earshot.runtime.stall.WorstSearch;
+import dev.earshot.specs.DecidingProcess;
+import dev.earshot.specs.Mailbox;
+import dev.earshot.specs.Outbox;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.Round;
+import dev.earshot.specs.lockstep.Protocol;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The promise itself, read from the heard-of sets of an algorithm that never decides and closes its rounds early. */
+class PromiseTest {
+    private static final Protocol<Restless> RESTLESS = Protocol.of(Restless::new);
+
+    /** One other process is enough for it, and in its second round only p0 sends. */
+    public static final class Restless extends DecidingProcess<Integer, Integer> {
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new All(), new First());
+        }
+
+        final class All extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                out.broadcast(0);
+            }
+
+            @Override
+            public boolean enough(Mailbox<Integer> in) {
+                return in.size() >= 2;
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {}
+        }
+
+        final class First extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {
+                if (id().equals(Pid.of(0))) {
+                    out.broadcast(0);
+                }
+            }
+
+            @Override
+            public boolean enough(Mailbox<Integer> in) {
+                return true;
+            }
+
+            @Override
+            public void update(Mailbox<Integer> in) {}
+        }
+    }
+
+    /** Whether, from this round on, there are twice n + 2 phases in a row in which all live processes hear each other. */
+    private static boolean isKept(RunRecord record, PidSet live, int from) {
+        int end = live.stream()
+                .mapToInt(p -> record.processes().get(p.index()).rounds().size())
+                .min()
+                .orElseThrow();
+        int inARow = 0;
+        int streaks = 0;
+        for (int phase = from / 2 + 1; 2 * phase + 2 <= end; phase++) {
+            int first = 2 * phase;
+            boolean perfect = live.stream()
+                    .flatMap(p -> record.processes().get(p.index()).rounds().subList(first, first + 2).stream())
+                    .allMatch(it -> it.heardOf().equals(live));
+            inARow = perfect ? inARow + 1 : 0;
+            if (inARow == record.n() + 2) {
+                streaks++;
+                inARow = 0;
+            }
+        }
+        return streaks >= 2;
+    }
+
+    private static Fate fate(Setting base, Adversity schedule) {
+        Parameters parameters = Schedules.trial(base).setting(schedule).parameters();
+        Simulation<Restless> simulation = parameters.simulation(RESTLESS, parameters.draw(0), new SplittableRandom(0));
+        Episode<Restless> episode = Episode.start(simulation, RESTLESS, 1, schedule.inputs());
+        while (simulation.advance(schedule.stableAt())) {
+            if (simulation.messages() > 20_000) {
+                return Fate.of(Fate.Kind.SKIPPED);
+            }
+        }
+        int from = episode.record().rounds();
+        for (long seconds = 1; seconds <= base.limit().toSeconds(); seconds += 1 + seconds / 4) {
+            long nanos = Duration.ofSeconds(seconds).toNanos();
+            while (simulation.advance(schedule.stableAt() + nanos)) {
+                // until the next look
+            }
+            if (isKept(episode.record(), PidSet.all(schedule.n()).minus(schedule.crashed()), from)) {
+                return new Fate(Fate.Kind.DECIDED, nanos);
+            }
+        }
+        return Fate.of(Fate.Kind.STALLED);
+    }
+
+    /** The crashes are those that LastVoting tolerates: any minority. */
+    private static WorstSearch.Found search(int n, int boundMillis, int count, String... lines) {
+        Setting base = Schedules.setting(RESTLESS, n, lines);
+        return new WorstSearch(
+                        Schedules.all(Schedules.setting("LastVoting", n), boundMillis),
+                        it -> fate(base, it),
+                        () -> false)
+                .run(Long.getLong("seeds.first", 0), count, tried -> {});
+    }
+
+    private static void check(int n, int boundMillis, int count, String timeout) {
+        WorstSearch.Found found = search(n, boundMillis, count, "timeout: " + timeout, "limit: 600s");
+
+        assertThat(found.fate().kind()).as("under %s", found.worst().texts(0)).isEqualTo(Fate.Kind.DECIDED);
+        assertThat(found.tried()).isEqualTo(count);
+    }
+
+    @Tag("medium")
+    @Test
+    void it_is_kept_with_delays_of_nearly_half_the_timeout() {
+        check(3, 960, 40, "2s");
+    }
+
+    @Tag("heavy")
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "5|48|100ms",
+                "5|960|elastic(100ms, 2, 2s)",
+                "4|960|backoff(100ms, 2, 2s)",
+                "4|960|backoff(100ms, 2, 2s, 0.5)",
+                "4|960|linear(100ms, 200ms, 2s)",
+                "4|960|phases(100ms, 200ms, 2s)",
+                "4|960|adaptive(1ms, 2s)",
+                "4|960|jacobson(4, 1ms, 2s)",
+                "4|960|chen(10, 1ms, 2s)"
+            })
+    void it_is_kept_with_each_policy_whose_cap_is_twice_the_delay(int n, int boundMillis, String timeout) {
+        check(n, boundMillis, 400, timeout);
+    }
+
+    @Tag("medium")
+    @Test
+    void the_former_rules_do_not_keep_it() {
+        assertThat(search(3, 960, 40, "timeout: 2s", "rules: 0.5", "limit: 20s")
+                        .fate()
+                        .kind())
+                .isEqualTo(Fate.Kind.STALLED);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.earshot.protocols.progress;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.protocols.simulation.Edit;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+
+/** Each {@link Witness} passes, and fails in a runtime without its rule. */
+class RuleMutantsTest {
+    static Stream<Arguments> mutants() {
+        return Stream.of(
+                Arguments.of("progress.Pace", "hasTakenTooLong", false, Witness.TWO_SITES),
+                Arguments.of("progress.Blocks", "contains", false, Witness.ROUNDS_CLOSE_TOO_EARLY),
+                Arguments.of("progress.Fallback", "isComplete", true, Witness.TWO_SITES),
+                Arguments.of("progress.Fallback", "isHopeful", false, Witness.DEAD_COORDINATORS_AFTER_AN_OUTAGE),
+                Arguments.of("progress.Fallback", "hasQuorum", true, Witness.UNHEARD_AMONG_LIARS),
+                Arguments.of("progress.Regime", "boundsLiars", false, Witness.LIAR_WITH_A_FAST_CLOCK),
+                Arguments.of("progress.Regime", "announcesAlways", false, Witness.SYNCHRONOUS_WITH_NOTHING_TO_SEND),
+                Arguments.of("progress.Pace", "isSynchronous", false, Witness.SYNCHRONOUS_WITH_A_SLOW_LINK),
+                Arguments.of("progress.Retention", "mayLeave", true, Witness.AN_HOUR_APART),
+                Arguments.of("core.RoundMachine", "owesResult", false, Witness.DECIDED_PROCESSES_MUST_TELL));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void the_run_is_decided_in_time(Witness witness) {
+        assertThat(Witness.passes(witness.name())).isTrue();
+    }
+
+    @Tag("medium")
+    @ParameterizedTest
+    @MethodSource("mutants")
+    void it_is_not_if_a_method_gives_a_constant(String type, String method, boolean value, Witness witness)
+            throws ReflectiveOperationException {
+        Class<?> mutated = new Mutated("dev.earshot.runtime." + type, method, value).loadClass(Witness.class.getName());
+
+        assertThat(mutated.getMethod("passes", String.class).invoke(null, witness.name()))
+                .isEqualTo(false);
+    }
+
+    /** Loads the runtime and this package a second time. */
+    private static final class Mutated extends ClassLoader {
+        private final String owner;
+        private final String method;
+        private final boolean value;
+
+        Mutated(String owner, String method, boolean value) {
+            super(Mutated.class.getClassLoader());
+            this.owner = owner;
+            this.method = method;
+            this.value = value;
+        }
+
+        @Override
+        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+            if (!name.startsWith("dev.earshot.runtime.") && !name.startsWith(Witness.class.getPackageName())) {
+                return super.loadClass(name, resolve);
+            }
+            Class<?> loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
+            }
+            try (InputStream in = getParent().getResourceAsStream(name.replace('.', '/') + ".class")) {
+                byte[] bytes = name.equals(owner) ? mutated(in.readAllBytes()) : in.readAllBytes();
+                return defineClass(name, bytes, 0, bytes.length);
+            } catch (IOException e) {
+                throw new ClassNotFoundException(name, e);
+            }
+        }
+
+        private byte[] mutated(byte[] original) {
+            ClassNode type = new ClassNode();
+            new ClassReader(original).accept(type, ClassReader.SKIP_FRAMES);
+            Edit.returns(value)
+                    .apply(
+                            type.methods.stream()
+                                    .filter(it -> it.name.equals(method))
+                                    .findFirst()
+                                    .orElseThrow(),
+                            () -> {
+                                InsnList on = new InsnList();
+                                on.add(new InsnNode(Opcodes.ICONST_1));
+                                return on;
+                            });
+            ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
+            type.accept(writer);
+            return writer.toByteArray();
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package dev.earshot.protocols.progress;
+
+import dev.earshot.protocols.Catalog;
+import dev.earshot.runtime.experiment.Experiment;
+import dev.earshot.runtime.experiment.Models;
+import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.experiment.SettingLine;
+import dev.earshot.runtime.experiment.run.SingleInstance;
+import dev.earshot.runtime.stall.Adversities;
+import dev.earshot.runtime.stall.Outage;
+import dev.earshot.runtime.stall.SimulatedTrial;
+import dev.earshot.runtime.stall.WorstSearch;
+import dev.earshot.specs.lockstep.Protocol;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Runs and searches in settings that are written as the lines of an experiment, such as {@code delay: 5ms}. */
+final class Schedules {
+    private Schedules() {}
+
+    static Setting setting(String algorithm, int n, String... lines) {
+        return setting(Catalog.find(algorithm).orElseThrow().load(n, Map.of()), n, lines);
+    }
+
+    static Setting setting(Protocol<?> protocol, int n, String... lines) {
+        List<SettingLine> entries = Stream.concat(
+                        Stream.of("protocol: " + protocol.name(), "n: " + n, "synchrony: acknowledged"),
+                        Stream.of(lines))
+                .map(line -> line.split(": ", 2))
+                .map(it -> SettingLine.of("", it[0], List.of(it[1])))
+                .toList();
+        Models models = new Models(Schedules.class.getClassLoader(), Path.of("."));
+        return Experiment.of(entries, (text, count) -> protocol, models).onlySetting();
+    }
+
+    static SingleInstance<?> run(Setting setting) {
+        return run(setting, setting.protocol().someInputs(setting.parameters().n()));
+    }
+
+    static SingleInstance<?> run(Setting setting, List<?> inputs) {
+        return SingleInstance.run(setting, setting.protocol(), 0, inputs, () -> false);
+    }
+
+    static Adversities all(Setting setting, int boundMillis) {
+        List<Object> inputs = setting.protocol().someInputs(setting.parameters().n());
+        return new Adversities(
+                setting.protocol(),
+                inputs,
+                inputs,
+                Duration.ofMillis(boundMillis),
+                EnumSet.allOf(Outage.Kind.class),
+                setting.parameters().network().adversary().lies().liars());
+    }
+
+    static SimulatedTrial<?> trial(Setting setting) {
+        return new SimulatedTrial<>(setting, setting.protocol(), 0, () -> false);
+    }
+
+    static WorstSearch.Found search(Setting setting, int boundMillis, long seed, int count) {
+        return new WorstSearch(all(setting, boundMillis), trial(setting), () -> false).run(seed, count, tried -> {});
+    }
+}

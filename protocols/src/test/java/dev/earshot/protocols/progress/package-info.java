@@ -1,0 +1,2 @@
+/** What is proved to terminate decides on a stable network. */
+package dev.earshot.protocols.progress;

@@ -1,0 +1,29 @@
+package dev.earshot.runtime.monitor;
+
+import dev.earshot.specs.api.Internal;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * A recorded instance was under way when its group stopped.
+ *
+ * @hidden
+ */
+@Internal
+@NullMarked
+public final class UnfinishedRun extends CancellationException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient RunRecord record;
+
+    /** With what the processes had done by then. */
+    public UnfinishedRun(String message, RunRecord record) {
+        super(message);
+        this.record = record;
+    }
+
+    /** What the processes had done. */
+    public RunRecord record() {
+        return record;
+    }
+}

@@ -1,0 +1,158 @@
+package dev.earshot.runtime.stall;
+
+import dev.earshot.runtime.core.End;
+import dev.earshot.runtime.experiment.Key;
+import dev.earshot.runtime.experiment.Parameters;
+import dev.earshot.runtime.experiment.Setting;
+import dev.earshot.runtime.faults.Delay;
+import dev.earshot.runtime.monitor.RunRecord;
+import dev.earshot.runtime.notation.UserClass;
+import dev.earshot.runtime.policy.Timeouts;
+import dev.earshot.runtime.progress.Regime;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
+import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.StepException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Why a run left a live process without a result. */
+public final class Diagnosis {
+    /** After so many timeouts in a row, every policy is at its cap. */
+    private static final int MANY = 1 << 20;
+
+    /** The median delay of a link is taken from so many draws. */
+    private static final int DRAWS = 15;
+
+    /** In a larger group, this many processes are looked at. */
+    private static final int FEW = 32;
+
+    private Diagnosis() {}
+
+    /** The processes that had not crashed at the end of a simulated run. */
+    public static PidSet live(RunRecord record) {
+        Set<End> gone = EnumSet.of(End.CRASHED, End.DOWN, End.BARRED);
+        return PidSet.of(PidSet.all(record.n()).stream()
+                .filter(p -> record.processes()
+                        .get(p.index())
+                        .end()
+                        .filter(gone::contains)
+                        .isEmpty())
+                .toArray(Pid[]::new));
+    }
+
+    /**
+     * Sentences for people: where processes stood, which good round they missed, and what could help.
+     *
+     * @param live the processes that took part until the end
+     */
+    public static <P extends RoundProcess<?, ?>> List<String> of(
+            Protocol<P> protocol, Setting setting, RunRecord record, PidSet live) {
+        SortedMap<Integer, PidSet> byRound = new TreeMap<>();
+        for (Pid p : live) {
+            RunRecord.OfProcess it = record.processes().get(p.index());
+            if (lacksResult(it)) {
+                byRound.merge(it.rounds().size(), PidSet.of(p), PidSet::or);
+            }
+        }
+        if (byRound.isEmpty()) {
+            return List.of("each process that lacks a result was down at the end");
+        }
+        List<String> lines = new ArrayList<>(List.of(positions(protocol, byRound)));
+        try {
+            protocol.spec()
+                    .terminations()
+                    .forEach(it -> lines.addAll(new MissedRounds<>(protocol, it, record, byRound.firstKey()).lines()));
+        } catch (StepException e) {
+            lines.add("its good rounds could not be looked for: " + e.getMessage());
+        }
+        if (!new PerfectRounds<>(protocol).wouldFinish(record, live)) {
+            lines.add(
+                    "the algorithm itself blocks: " + PerfectRounds.PHASES * (record.n() + 1) + " more phases in which "
+                            + Outage.names(live) + " hear each other would give them no result either");
+            return lines;
+        }
+        List<String> causes = Stream.concat(slowLink(setting, live).stream(), givenUp(setting).stream())
+                .toList();
+        lines.addAll(causes);
+        if (causes.isEmpty()) {
+            lines.add("rounds in which all live processes hear each other would give a result; they come once"
+                    + " the faults have ended, so try a longer --limit");
+        }
+        return lines;
+    }
+
+    private static boolean lacksResult(RunRecord.OfProcess it) {
+        return it.output().isEmpty() && !it.end().equals(Optional.of(End.LEARNED));
+    }
+
+    private static String positions(Protocol<?> protocol, Map<Integer, PidSet> byRound) {
+        String enforced = protocol.spec()
+                .enforced()
+                .map(it -> "; a round stays open until \"" + it.name() + "\" holds")
+                .orElse("");
+        return byRound.entrySet().stream()
+                .limit(FEW)
+                .map(it -> Outage.names(it.getValue()) + " in round " + (it.getKey() + 1) + " ("
+                        + protocol.roundName(it.getKey()) + ")")
+                .collect(Collectors.joining(", ", "it ended with ", enforced));
+    }
+
+    private static Optional<String> slowLink(Setting setting, PidSet live) {
+        Parameters it = setting.parameters();
+        if (UserClass.isNamedBy(setting.texts().getOrDefault(Key.TIMEOUT, ""))
+                || !Key.LATER_DELAY.byDefault().equals(setting.texts().get(Key.LATER_DELAY))) {
+            return Optional.empty();
+        }
+        Timeouts timeouts =
+                it.timeout().forProcess(it.n(), it.protocol().rounds().size());
+        long largest = timeouts.nanos(0, MANY);
+        List<Pid> some = live.stream().limit(FEW).toList();
+        for (Pid from : some) {
+            for (Pid to : some) {
+                long delay = from.equals(to) ? 0 : median(it.network().links().between(from.index(), to.index()));
+                if (delay >= largest / 2) {
+                    return Optional.of("messages from " + from + " to " + to + " take about " + millis(delay)
+                            + ", and progress needs less than half of the largest timeout, " + millis(largest)
+                            + "; raise that with --timeout");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static long median(Delay delay) {
+        SplittableRandom random = new SplittableRandom(0);
+        return LongStream.generate(() -> delay.nanos(random))
+                .limit(DRAWS)
+                .sorted()
+                .toArray()[DRAWS / 2];
+    }
+
+    private static String millis(long nanos) {
+        return Outage.time(nanos < 10_000_000 ? nanos / 1_000 * 1_000 : nanos / 1_000_000 * 1_000_000);
+    }
+
+    private static Optional<String> givenUp(Setting setting) {
+        Parameters it = setting.parameters();
+        if (Regime.of(it.protocol(), it.n(), it.policy()).timing() != Regime.Timing.NEVER) {
+            return Optional.empty();
+        }
+        return Optional.of(Stream.of(Key.CLOSE, Key.CATCH_UP, Key.SYNCHRONISER, Key.RULES)
+                .filter(key -> !key.byDefault().equals(setting.texts().get(key)))
+                .map(key -> "--" + key.word() + " " + setting.texts().get(key))
+                .collect(Collectors.joining(
+                        " and ", "with ", ", there are no timed rounds to fall back on; try the default")));
+    }
+}
