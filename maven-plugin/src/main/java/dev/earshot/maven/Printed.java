@@ -1,5 +1,6 @@
 package dev.earshot.maven;
 
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.report.Reports;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,11 @@ record Printed(List<String> passing, List<String> failing, List<String> result, 
             current.add(line);
         }
         return new Printed(passing, failing, lines.subList(result, lines.size()), failures);
+    }
+
+    /** Whether the line of a report warns of a round that can close too early. */
+    static boolean isWarning(String line) {
+        return line.startsWith(Liveness.Warning.PREFIX);
     }
 
     private static boolean isNamed(String protocol, List<String> failures) {

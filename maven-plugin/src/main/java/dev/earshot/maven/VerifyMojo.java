@@ -174,7 +174,13 @@ public final class VerifyMojo extends AbstractMojo {
         ByteArrayOutputStream problems = new ByteArrayOutputStream();
         int code = Shell.run(console(answer, problems), arguments.toArray(String[]::new));
         Printed printed = Printed.of(text(answer));
-        printed.passing().forEach(getLog()::info);
+        for (String line : printed.passing()) {
+            if (Printed.isWarning(line)) {
+                getLog().warn(line);
+            } else {
+                getLog().info(line);
+            }
+        }
         // as errors, so that a quiet build shows them
         printed.failing().forEach(getLog()::error);
         printed.result().forEach(getLog()::info);

@@ -76,6 +76,7 @@ function verdict(job, claim) {
       ? span({ class: style }, text)
       : action(text, show, { class: `link ${style}`, title: 'Open its run', 'aria-label': `${claim.name}: ${claim.strength}` })),
     claim.holdsIf && p({ class: 'muted' }, `if: ${claim.holdsIf}`),
+    claim.progress.map((remark) => p({ class: 'muted' }, remark)),
     advice && details(summary('What to do'), pre(advice)));
 }
 
@@ -88,6 +89,7 @@ export function verdicts() {
   return panel('verdicts', 'Verdicts of verify',
     p({ role: 'status', class: 'muted' }, isOurs && (running ? `verifying… ${activity}` : outcome.error)),
     isOurs && outcome.refusals?.map((refusal) => pre({ class: 'bad' }, refusal)),
+    isOurs && outcome.warnings?.map((warning) => p({ class: 'open' }, warning)),
     list(all.filter((claim) => !claim.holds)),
     held.length > 0 && details(
       summary({ class: 'good' }, `✓ ${held.length === all.length ? 'all' : `${held.length} of`} ${all.length} proved or reached`,

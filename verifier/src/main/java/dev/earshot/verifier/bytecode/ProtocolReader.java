@@ -93,6 +93,11 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         return output.note().stream().toList();
     }
 
+    /** When the rounds close; once all is read. */
+    List<ClosingRule> closingRules() {
+        return enough.rules();
+    }
+
     /** Reads all of it; what cannot be read is recorded, and the result then means nothing. */
     TransitionSystem read() {
         model.whole().all().forEach(part -> {
@@ -396,7 +401,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         branches.addAll(machine.target.branches());
         values = handover.after(index, update.at(Lines.first(update.method())), p, values, defined);
         putOut.ifPresent(defined::addAll);
-        Optional<List<Definedness>> waiting = enough.defined(round, process(p, view), p, received, operators);
+        Optional<List<Definedness>> waiting = enough.defined(index, round, process(p, view), p, received, operators);
         return new RoundRelation(
                 index,
                 name,

@@ -5,6 +5,7 @@ import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.FieldUses;
@@ -17,6 +18,7 @@ import dev.earshot.verifier.bytecode.interpretation.Model;
 import dev.earshot.verifier.bytecode.iteration.Iterations;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.transition.CodePlace;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Presence;
@@ -26,6 +28,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -59,11 +63,21 @@ public final class Reader {
 
     /** Reads the algorithm and its claims. */
     public Reading read(Protocol<?> protocol) {
-        return DeepStack.call(() -> reading(protocol, false, () -> {}));
+        return DeepStack.call(() -> reading(protocol, false, () -> {}, rule -> {}));
+    }
+
+    /**
+     * The same, and hands over the closing rule of each round that has one, over the state of the system to be proved.
+     *
+     * @hidden
+     */
+    @Internal
+    public Reading readWithRules(Protocol<?> protocol, Consumer<ClosingRule> rules) {
+        return DeepStack.call(() -> reading(protocol, false, () -> {}, rules));
     }
 
     Reading read(Protocol<?> protocol, Runnable checkpoint) {
-        return DeepStack.call(() -> reading(protocol, false, checkpoint));
+        return DeepStack.call(() -> reading(protocol, false, checkpoint, rule -> {}));
     }
 
     /**
@@ -71,7 +85,7 @@ public final class Reader {
      * each process.
      */
     public Reading readLate(Protocol<?> protocol) {
-        return DeepStack.call(() -> reading(protocol, true, () -> {}));
+        return DeepStack.call(() -> reading(protocol, true, () -> {}, rule -> {}));
     }
 
     /** Invariants that the constructors of records suggest for a system that was read of the protocol; not proved. */
@@ -86,10 +100,12 @@ public final class Reader {
         });
     }
 
-    private <P extends RoundProcess<?, ?>> Reading reading(Protocol<P> protocol, boolean isLate, Runnable checkpoint) {
+    private <P extends RoundProcess<?, ?>> Reading reading(
+            Protocol<P> protocol, boolean isLate, Runnable checkpoint, Consumer<ClosingRule> rules) {
         Refusals refusals = new Refusals(new SourceLines(roots));
         Optional<TransitionSystem> read = Optional.empty();
         List<String> notes = List.of();
+        List<ClosingRule> closing = List.of();
         try {
             new ClassFiles().requireAsCompiled(protocol.type());
             ProcessHost<P> host = protocol.host(1, Pid.of(0), Coordinators.rotating(1), Coins.none());
@@ -98,6 +114,7 @@ public final class Reader {
             machine.checkpoint = checkpoint;
             ProtocolReader<P> reader = new ProtocolReader<>(protocol, host, machine);
             read = Optional.of(reader.read());
+            closing = reader.closingRules();
             notes = Stream.concat(reader.notes().stream(), isLate ? Stream.empty() : silences(protocol, read.get()))
                     .toList();
         } catch (Unreadable problem) {
@@ -106,12 +123,11 @@ public final class Reader {
         if (!refusals.all().isEmpty()) {
             return new Reading(Optional.empty(), Optional.empty(), refusals.all(), List.of(), Set.of());
         }
-        return new Reading(
-                read,
-                read.map(system -> Presence.use(system, ExactFields.inexactInGiven(protocol, system))),
-                List.of(),
-                notes,
-                Mentions.of(protocol));
+        TransitionSystem said = read.orElseThrow();
+        TransitionSystem system = Presence.use(said, ExactFields.inexactInGiven(protocol, said));
+        UnaryOperator<Term> restated = Presence.restating(said, system);
+        closing.forEach(rule -> rules.accept(rule.map(restated)));
+        return new Reading(read, Optional.of(system), List.of(), notes, Mentions.of(protocol));
     }
 
     private static void refuse(Protocol<?> protocol, Unreadable problem, Refusals refusals) {

@@ -4,8 +4,10 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.LooseSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.parameters.SmallestParameters;
+import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Verifier;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -22,13 +24,19 @@ import org.junit.jupiter.api.DynamicTest;
  *
  * <p>Where no verifier is given, it is {@link Verifier#Verifier()}, which proves everything anew. It
  * {@linkplain Verifier#inferring infers} missing invariants, unless the system property {@code earshot.noInfer} is
- * {@code true}.
+ * {@code true}. If the {@code enough} of a round can close it before it is good, a warning goes to {@code System.err};
+ * it fails no test.
  */
 public final class Earshot {
     private Earshot() {}
 
     private static ProtocolVerifier usual() {
-        return new Verifier().inferring(!Boolean.getBoolean("earshot.noInfer"))::verify;
+        Verifier verifier = new Verifier().inferring(!Boolean.getBoolean("earshot.noInfer"));
+        return protocol -> {
+            Assessment assessment = verifier.assess(protocol, Set.of());
+            assessment.warnings().forEach(warning -> System.err.println(warning.line()));
+            return assessment.report();
+        };
     }
 
     /**

@@ -277,7 +277,8 @@ public final class Premises {
         return system.rounds().get(round);
     }
 
-    Sequent sequent(String name, List<Labelled> premises, String goalName, Term goal) {
+    /** The sequent, with the definition of the initial state if it speaks of that. */
+    public Sequent sequent(String name, List<Labelled> premises, String goalName, Term goal) {
         return new Sequent(name, sinceStart(premises, goal), new Labelled(goalName, goal));
     }
 }

@@ -4,6 +4,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Inferred;
 import dev.earshot.verifier.Internals;
@@ -14,6 +15,7 @@ import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.SecondOpinion;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.Verifier;
+import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.composition.Composition;
 import dev.earshot.verifier.counterexample.UnreadCode;
@@ -61,6 +63,9 @@ final class Job<P extends RoundProcess<?, ?>> {
     private List<String> restsOn = List.of();
     private boolean isPart;
 
+    /** Present once the claims have verdicts. */
+    private Optional<Supplier<LivenessTasks>> liveness = Optional.empty();
+
     /** A verification of these claims, or of all if none is named. */
     Job(Protocol<P> protocol, Set<String> claims, Backend.Setup setup, Scheduler scheduler) {
         this.protocol = protocol;
@@ -77,13 +82,20 @@ final class Job<P extends RoundProcess<?, ?>> {
         return new Translation<>(protocol, reading, code, options, results, scheduler);
     }
 
+    Assessment assessment() {
+        Report report = report();
+        return new Assessment(
+                report, liveness.map(tasks -> tasks.get().of(report)).orElse(List.of()));
+    }
+
     Report report() {
         // the solver is loaded while the code is read
         Future<Prover> loading = scheduler.workers().start(() -> {
             results.prepare();
             return scheduler.prover(options.proving());
         });
-        Reading reading = setup.reader().read(protocol);
+        List<ClosingRule> rules = new ArrayList<>();
+        Reading reading = setup.reader().readWithRules(protocol, rules::add);
         Prover prover = Workers.result(loading);
         if (reading.system().isEmpty()) {
             return unread(reading);
@@ -112,6 +124,7 @@ final class Job<P extends RoundProcess<?, ?>> {
                     ? stated.storedLemmas().find().map(stated::with).orElse(stated)
                     : stated;
             verdicts = new Verification<>(context, translation).verdicts();
+            liveness = Optional.of(() -> new LivenessTasks(stated, verdicts.lemmas(), rules));
         } catch (AssertionError e) {
             // if the code was misread, report that error, since it caused this one
             translation.await();

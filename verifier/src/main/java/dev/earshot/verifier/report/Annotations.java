@@ -1,6 +1,7 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -8,7 +9,7 @@ import dev.earshot.verifier.report.Causes.Consequence;
 import java.util.List;
 
 /**
- * Workflow commands of GitHub Actions: {@code ::error} for what is wrong, {@code ::warning} for what is undecided, and
+ * Workflow commands of GitHub Actions: {@code ::error} for what is wrong, {@code ::warning} for what is undecided or closes too early, and
  * {@code ::notice} for the claims that fail only because of these.
  */
 final class Annotations {
@@ -51,6 +52,14 @@ final class Annotations {
                         reports.sources().shown(Causes.where(cause), report),
                         report.protocol() + ": not proved because of \"" + cause.name() + "\"",
                         Explanation.line(group)));
+            }
+            for (Liveness.Warning warning : reports.assessment(report).warnings()) {
+                lines.append(command(
+                        "warning",
+                        reports.sources(),
+                        reports.sources().shown(warning.where(), report),
+                        report.protocol() + ": round " + warning.round() + " can close too early",
+                        warning.text()));
             }
         }
         return lines.toString();

@@ -1,6 +1,8 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Assessment;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -13,14 +15,16 @@ import java.util.Optional;
 /** The section of one protocol: why claims fail, the gravest first, then all claims. */
 final class HtmlProtocol {
     private final Markup page;
+    private final Assessment assessment;
     private final Report report;
     private final Replays replays;
     private final String anchor;
     private final Causes causes;
 
-    HtmlProtocol(Markup page, Report report, Replays replays, String anchor) {
+    HtmlProtocol(Markup page, Assessment assessment, Replays replays, String anchor) {
         this.page = page;
-        this.report = report;
+        this.assessment = assessment;
+        this.report = assessment.report();
         this.replays = replays;
         this.anchor = anchor;
         this.causes = Causes.of(report);
@@ -39,6 +43,7 @@ final class HtmlProtocol {
         page.close().line();
         refusals();
         causes.causes().forEach(this::findings);
+        assessment.warnings().forEach(this::warning);
         if (!report.claims().isEmpty()) {
             claims();
         }
@@ -83,6 +88,17 @@ final class HtmlProtocol {
         }
     }
 
+    private void warning(Liveness.Warning warning) {
+        String css = HtmlReport.css(VerdictKind.UNKNOWN);
+        page.open("article", "class", "finding " + css).line();
+        page.open("h3").element("span", "Warning", "class", "badge " + css);
+        page.text(" Round " + warning.round() + " can close too early").close();
+        page.open("p", "class", "muted")
+                .element("code", warning.where().toString())
+                .close();
+        page.element("p", warning.text()).close().line();
+    }
+
     private void claims() {
         String label = "Claims of " + report.protocol();
         page.open("div", "class", "scroll", "tabindex", "0", "role", "region", "aria-label", label)
@@ -114,6 +130,9 @@ final class HtmlProtocol {
         if (!limits.isEmpty()) {
             page.element("span", limits, "class", "condition");
         }
+        assessment.of(claim).stream()
+                .flatMap(liveness -> liveness.remarks().stream())
+                .forEach(remark -> page.element("span", remark, "class", "condition"));
         consequence.ifPresent(it -> page.element("span", it.reason(), "class", "condition"));
         page.close().close().line();
     }

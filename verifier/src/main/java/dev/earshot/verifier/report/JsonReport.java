@@ -15,6 +15,8 @@ import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Assessment;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -80,8 +82,28 @@ final class JsonReport {
             node.set("inferred", JsonTrees.array(report.inferred(), NODES::textNode));
         }
         node.set("notes", JsonTrees.array(report.notes(), NODES::textNode));
+        Assessment assessment = reports.assessment(report);
+        if (!assessment.liveness().isEmpty()) {
+            node.set("progress", JsonTrees.array(assessment.liveness(), JsonReport::progress));
+            node.set("warnings", JsonTrees.array(assessment.warnings(), it -> warning(it, reports.sources())));
+        }
         report.secondOpinion().ifPresent(opinion -> node.set("secondOpinion", secondOpinion(opinion)));
         return node;
+    }
+
+    private static ObjectNode progress(Liveness liveness) {
+        ObjectNode node = JsonTrees.object().put("claim", liveness.claim());
+        liveness.crashes().ifPresent(crashes -> node.put("crashes", crashes));
+        node.set("conditions", JsonTrees.array(liveness.conditions(), NODES::textNode));
+        liveness.from().ifPresent(from -> node.put("from", from));
+        node.put("text", liveness.text());
+        return node.set("unchecked", JsonTrees.array(liveness.unchecked(), NODES::textNode));
+    }
+
+    private static ObjectNode warning(Liveness.Warning warning, Sources sources) {
+        ObjectNode node = JsonTrees.object().put("claim", warning.claim()).put("round", warning.round());
+        node.set("where", place(warning.where(), sources));
+        return node.put("n", warning.n()).put("text", warning.text());
     }
 
     private static ObjectNode secondOpinion(SecondOpinion opinion) {

@@ -7,6 +7,7 @@ import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.lockstep.Moment;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -24,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * SARIF 2.1.0: one result for each refusal and each cause of a failure, then one for each group of consequences. Claims
+ * SARIF 2.1.0: one result for each refusal and each cause of a failure, then one for each group of consequences and each warning. Claims
  * that hold are not results, since viewers show every result as a problem. They are notifications, with the conditions
  * under which they hold, and so is each consequence.
  *
@@ -47,7 +48,10 @@ final class SarifReport {
 
     static String render(Reports reports) {
         SarifReport sarif = new SarifReport(reports);
-        reports.worstFirst().forEach(sarif::add);
+        for (Report report : reports.worstFirst()) {
+            sarif.add(report);
+            reports.assessment(report).liveness().forEach(liveness -> sarif.add(report, liveness));
+        }
         ObjectNode root = JsonTrees.object().put("$schema", SCHEMA).put("version", "2.1.0");
         ObjectNode run = root.putArray("runs").addObject();
         ObjectNode driver = run.putObject("tool").putObject("driver").put("name", "Earshot");
@@ -107,6 +111,24 @@ final class SarifReport {
                 .forEach(line -> note(report, line));
         report.inferred().forEach(statement -> note(report, "inferred: " + statement));
         report.notes().forEach(line -> note(report, line));
+    }
+
+    private void add(Report report, Liveness liveness) {
+        liveness.remarks().forEach(line -> note(report, line));
+        for (Liveness.Warning warning : liveness.warnings()) {
+            ObjectNode result = result(
+                    rule(
+                            "early",
+                            "enough",
+                            "warning",
+                            "A round can close too early",
+                            "its enough() does not allow the good round of a termination claim",
+                            "Let enough() wait for what the good round needs."),
+                    report.protocol() + ": " + warning.text(),
+                    "warning",
+                    location(report, warning.where(), null));
+            fingerprint(result, report.className(), warning.claim() + "\n" + warning.round());
+        }
     }
 
     /** Something that is to be known, and not to be mended. */

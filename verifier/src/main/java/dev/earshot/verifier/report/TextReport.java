@@ -2,6 +2,7 @@ package dev.earshot.verifier.report;
 
 import dev.earshot.specs.account.Outcome;
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -31,11 +32,12 @@ final class TextReport {
     /** The causes of a failure, then a line for each claim. */
     static String summary(Reports reports) {
         return reports.all().stream()
-                .map(report -> summary(report, reports.replays()))
+                .map(report -> summary(reports.assessment(report), reports.replays()))
                 .collect(Collectors.joining("\n"));
     }
 
-    private static String summary(Report report, Replays replays) {
+    private static String summary(Assessment assessment, Replays replays) {
+        Report report = assessment.report();
         Causes causes = Causes.of(report);
         StringBuilder text = opening(report);
         if (!causes.causes().isEmpty()) {
@@ -50,7 +52,7 @@ final class TextReport {
                                 > 1)) {
             notes.add("earshot verify --obligations lists every obligation, and explains each that fails");
         }
-        return closing(text, report, notes);
+        return closing(text, assessment, notes);
     }
 
     /**
@@ -124,7 +126,7 @@ final class TextReport {
 
     static String render(Reports reports) {
         return reports.all().stream()
-                .map(report -> protocol(report, reports.replays()))
+                .map(report -> protocol(reports.assessment(report), reports.replays()))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -139,7 +141,8 @@ final class TextReport {
         return text;
     }
 
-    private static String protocol(Report report, Replays replays) {
+    private static String protocol(Assessment assessment, Replays replays) {
+        Report report = assessment.report();
         StringBuilder text = opening(report);
         claims(report).forEach(line -> text.append(line).append('\n'));
         for (ClaimReport claim : Causes.of(report).claims()) {
@@ -148,10 +151,18 @@ final class TextReport {
                 text.append('\n').append(explanation);
             }
         }
-        return closing(text, report, report.notes());
+        return closing(text, assessment, report.notes());
     }
 
-    private static String closing(StringBuilder text, Report report, List<String> notes) {
+    private static String closing(StringBuilder text, Assessment assessment, List<String> notes) {
+        Report report = assessment.report();
+        if (!assessment.liveness().isEmpty()) {
+            text.append('\n');
+            assessment
+                    .liveness()
+                    .forEach(each ->
+                            each.lines().forEach(line -> text.append(line).append('\n')));
+        }
         if (!report.inferred().isEmpty()) {
             text.append("\ninferred; paste this into specify, and it is not searched again:\n");
             report.inferred().forEach(statement -> text.append(statement.indent(4)));

@@ -111,6 +111,13 @@ public final class Presence {
         return new Presence(without).withFacts();
     }
 
+    /** Restates a term about a system as it was read for the system that {@link #use} has made of it. */
+    public static UnaryOperator<Term> restating(TransitionSystem read, TransitionSystem used) {
+        Set<Function> dropped = new Presence(read).flags();
+        dropped.removeAll(new Presence(used).flags());
+        return setting(dropped).andThen(Tidy.terms())::apply;
+    }
+
     private static void flags(Layout layout, Set<Function> found) {
         if (layout instanceof Layout.Maybe maybe) {
             if (!maybe.optional()) {

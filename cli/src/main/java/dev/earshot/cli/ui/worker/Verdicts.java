@@ -10,6 +10,8 @@ import dev.earshot.cli.verify.VerifyCommand;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Assessment;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -19,6 +21,7 @@ import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -61,13 +64,14 @@ final class Verdicts {
         if (store == null) {
             store = VerifyCommand.store(console);
         }
-        Report report = new Verifier(
+        Assessment assessment = new Verifier(
                         Options.seeded(0).validating(CASES),
                         new InferenceProgress(),
                         SourceFolders.reader(console.directory()),
                         store)
                 .inferring(Boolean.parseBoolean(form.text("infer")))
-                .verify(protocol);
+                .assess(protocol, Set.of());
+        Report report = assessment.report();
         List<Draft> runs = new ArrayList<>();
         List<Json> claims = new ArrayList<>();
         boolean claimsNothing = Accounting.claimsNothing(report);
@@ -81,6 +85,7 @@ final class Verdicts {
                     .and("kind", claim.kind())
                     .and("strength", verdict.strength() + (rounds.isEmpty() ? "" : ", " + rounds))
                     .and("holdsIf", claim.holdsIf())
+                    .and("progress", assessment.of(claim).map(Liveness::remarks).orElse(List.of()))
                     .and("diagnosis", claim.diagnosis().map(Diagnosis::lines).orElse(List.of()))
                     .and("holds", verdict instanceof Verdict.Proved || verdict instanceof Verdict.Witnessed);
             Trace run = null;
@@ -109,6 +114,11 @@ final class Verdicts {
         return new Done(
                 Json.of("claims", claims)
                         .and("refusals", refusals)
+                        .and(
+                                "warnings",
+                                assessment.warnings().stream()
+                                        .map(Liveness.Warning::line)
+                                        .toList())
                         .and("inferred", report.inferred())
                         .toString(),
                 runs);

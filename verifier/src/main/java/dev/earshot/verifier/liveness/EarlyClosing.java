@@ -1,0 +1,193 @@
+package dev.earshot.verifier.liveness;
+
+import dev.earshot.verifier.bytecode.ClosingRule;
+import dev.earshot.verifier.counterexample.Execution;
+import dev.earshot.verifier.formula.Function;
+import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sequent;
+import dev.earshot.verifier.formula.Sequent.Labelled;
+import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
+import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.reduction.MailboxAxioms;
+import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.smt.Outcome;
+import dev.earshot.verifier.smt.ProofSearch;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.SearchResult;
+import dev.earshot.verifier.smt.strategy.Form;
+import dev.earshot.verifier.smt.strategy.Scope;
+import dev.earshot.verifier.smt.strategy.Strategy;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.TransitionSystem.Places;
+import dev.earshot.verifier.transition.Vocabulary;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * Whether the {@code enough} of one round allows its good round.
+ *
+ * <p>Suppose that the round would be good if all heard exactly the live processes, and that each live process closes it
+ * when it has enough or has heard all live ones. Then the round must satisfy its {@code when}, or reach its {@code then}
+ * all the same. LastVoting's rounds do the first. OneThirdRule's does the second: its heard-of sets need not be
+ * uniform, but a process that closes early has seen the value that the others take.
+ */
+final class EarlyClosing {
+    /** The largest group in which a case is searched. */
+    private static final int LARGEST = 7;
+
+    /** No larger group is searched once the smaller ones have taken this effort. */
+    private static final long SEARCHES = 1_500_000;
+
+    /** For the rounds that the first strategies leave open: three tenths of a usual attempt. */
+    private static final Strategy SECOND = new Strategy(
+            Strategy.Stage.FIRST,
+            Tier.LEAN,
+            Strategy.preset(Tier.LEAN),
+            Strategy.Premises.ALL,
+            Strategy.Cases.SPLIT,
+            Form.PLAIN,
+            Scope.ANY,
+            3);
+
+    private final TransitionSystem system;
+    private final Premises premises;
+    private final GoodRounds chain;
+    private final int round;
+    private final RoundRelation relation;
+    private final Term when;
+    private final StatedClaim then;
+
+    /** Whether the good round limits what is altered. Then nothing is; otherwise liars do what the assumptions allow. */
+    private final boolean isIntact;
+
+    private final List<Labelled> closed = new ArrayList<>();
+    private final Labelled before;
+
+    /** @param quorums those of the whole chain, since other live sets have no good rounds to miss */
+    EarlyClosing(
+            TransitionSystem system,
+            Premises premises,
+            GoodRounds chain,
+            int link,
+            ClosingRule rule,
+            List<Quorum> quorums) {
+        this.system = system;
+        this.premises = premises;
+        this.chain = chain;
+        this.round = rule.round();
+        this.relation = system.rounds().get(round);
+        this.when = LiveSet.stated(chain.links().get(link).conditions(), round);
+        this.then = chain.links().get(link).reached();
+        this.isIntact = Rewriting.functions(when).contains(Vocabulary.SAFELY_HEARD);
+        List<StatedClaim> from = link == 0
+                ? chain.start().stream().toList()
+                : List.of(chain.links().get(link - 1).reached());
+        this.before = new Labelled("the state before", LiveSet.stated(from, round));
+
+        List<Term> good = new ArrayList<>(List.of(LiveSet.heardByAll(when)));
+        quorums.forEach(quorum -> good.add(LiveSet.byCount(quorum.formula())));
+        closed.add(new Labelled("the live processes allow a good round", Terms.and(good)));
+        closed.add(new Labelled("how the round closes", closing(rule.enough().orElseThrow())));
+        rule.operators().forEach(operator -> closed.addAll(MailboxAxioms.of(operator)));
+    }
+
+    private Term closing(Term enough) {
+        Var p = relation.process();
+        Var q = Var.fresh("q", Sort.PID);
+        Term heard = Vocabulary.heard(p, q);
+        Term size = Terms.count(q, heard);
+        Term live = Terms.count(q, LiveSet.has(q));
+        Term hearsAll = Terms.forAll(q, Terms.implies(LiveSet.has(q), heard));
+        Term allowed = system.enforced().map(it -> it.allows(p, round)).orElse(Literal.TRUE);
+        // a crashed process takes no step, so it is given the heard-of set of a good round
+        Term early = Terms.and(LiveSet.has(p), enough, allowed, Terms.not(hearsAll), Terms.lt(size, live));
+        // a process has its own message at once, and one that sends it nothing may as well count as heard
+        Term free = Terms.and(LiveSet.has(q), Terms.or(Terms.eq(p, q), Terms.not(relation.sent(q, p))));
+        return Terms.and(
+                Terms.forAll(List.of(p, q), Terms.implies(heard, LiveSet.has(q))),
+                Terms.forAll(List.of(p, q), Terms.implies(free, heard)),
+                Terms.forAll(p, Terms.or(early, Terms.and(hearsAll, Terms.eq(size, live)))),
+                Terms.forAll(p, Terms.le(Terms.count(q, relation.received(p, q)), size)),
+                isIntact
+                        ? Terms.forAll(List.of(p, q), Terms.implies(heard, Vocabulary.safelyHeard(p, q)))
+                        : Literal.TRUE);
+    }
+
+    /** Whether a proof for all n is found, by the cheapest attempt first. */
+    boolean isProved(Prover prover) {
+        if (prover.glance(unaltered(sequent(premises.constants(), "the round is good", when))) instanceof Outcome.Proved
+                || prover.glance(MailboxCounts.added(unaltered(works(premises.stepping(round)))))
+                        instanceof Outcome.Proved) {
+            return true;
+        }
+        List<Labelled> withoutInvariants = premises.constants();
+        withoutInvariants.addAll(premises.environment(round));
+        withoutInvariants.add(premises.relationOf(round));
+        Sequent works = MailboxCounts.added(unaltered(works(withoutInvariants)));
+        return new ProofSearch.Goal(prover, works, List.of(SECOND)).glance().isPresent();
+    }
+
+    /** A small case in which the round closes early, and the real code then misses the goal of the good round. */
+    Optional<EarlyCase> smallCase(Prover prover, BiFunction<Obligation, Structure, Execution> execute) {
+        Sequent works = works(premises.stepping(round));
+        Obligation step = new Obligation(
+                Obligation.Kind.LINK, chain.name(), works.name(), then.where(), round, List.of(works), List.of());
+        long effort = 0;
+        for (int n = 2; n <= LARGEST && effort < SEARCHES; n++) {
+            SearchResult result = prover.refute(works, n);
+            effort += result.effort();
+            if (result instanceof SearchResult.Found found
+                    && execute.apply(step, found.structure()) instanceof Execution.Reproduced run) {
+                return Optional.of(EarlyCase.of(run.trace().schedule(), found.structure(), then.name()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** That the round reaches its {@code then}. */
+    private Sequent works(List<Labelled> stepping) {
+        List<Labelled> given = new ArrayList<>(stepping);
+        given.add(before);
+        Term goal = LiveSet.stated(List.of(then), Places.of(system).place(round + 1));
+        return sequent(given, then.name(), system.after(round, goal));
+    }
+
+    private Sequent sequent(List<Labelled> given, String name, Term goal) {
+        List<Labelled> all = new ArrayList<>(given);
+        all.addAll(closed);
+        return premises.sequent("enough of " + relation.name(), all, name, goal);
+    }
+
+    /** The sequent with what was sent in place of what arrives, if the two are the same. That shortens its proof. */
+    private Sequent unaltered(Sequent sequent) {
+        if (!isIntact || relation.arrival().isEmpty()) {
+            return sequent;
+        }
+        Map<Function, Layout.Update> sent = new HashMap<>();
+        relation.arrival().get().sent().forEach(update -> sent.put(update.function(), update));
+        UnaryOperator<Labelled> change =
+                it -> new Labelled(it.label(), Rewriting.replace(it.formula(), (function, arguments) -> {
+                    Layout.Update update = sent.get(function);
+                    return update != null
+                            ? update.at(arguments)
+                            : Terms.apply(function == Vocabulary.SAFELY_HEARD ? Vocabulary.HEARD : function, arguments);
+                }));
+        return new Sequent(
+                sequent.name(), sequent.hypotheses().stream().map(change).toList(), change.apply(sequent.goal()));
+    }
+}

@@ -1,0 +1,150 @@
+package dev.earshot.verifier.liveness;
+
+import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.Place;
+import dev.earshot.verifier.bytecode.ClosingRule;
+import dev.earshot.verifier.counterexample.Execution;
+import dev.earshot.verifier.formula.structure.Structure;
+import dev.earshot.verifier.obligation.Obligation;
+import dev.earshot.verifier.obligation.Premises;
+import dev.earshot.verifier.smt.Effort;
+import dev.earshot.verifier.smt.Prover;
+import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.RoundRelation;
+import dev.earshot.verifier.transition.StatedClaim;
+import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.transition.TransitionSystem.Places;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** Finds the crashes that the good rounds of a proved claim tolerate, and the rounds that can close too early. */
+public final class LivenessCheck {
+    /** The effort for one search for a small case. */
+    private static final Effort SEARCH = new Effort(1_000_000, 1_000_000);
+
+    private final TransitionSystem system;
+    private final List<ClosingRule> rules;
+
+    /**
+     * What the solver has found out about one chain. It has no source positions, so it can be stored.
+     *
+     * @param doubts the rounds whose {@code enough} is not proved to allow their good round, each once
+     */
+    public record Findings(Tolerance tolerance, List<Doubt> doubts) {}
+
+    /**
+     * A round whose {@code enough} is not proved to allow its good round.
+     *
+     * @param rule the index of its rule
+     * @param early a case in which it does not, if one was found
+     */
+    record Doubt(int rule, Optional<EarlyCase> early) {}
+
+    /**
+     * A check of the claims of this system, whose invariants are proved.
+     *
+     * @param rules those of its rounds, over its state
+     */
+    public LivenessCheck(TransitionSystem system, List<ClosingRule> rules) {
+        this.system = system;
+        this.rules = List.copyOf(rules);
+    }
+
+    /** The settings for its prover: the seeds of these, with small budgets. */
+    public static Settings limited(Settings settings) {
+        return new Settings(settings.attempts(), SEARCH, settings.nMin(), settings.nCheck(), settings.nMax());
+    }
+
+    /**
+     * Asks the solver about one chain.
+     *
+     * @param execute runs the real code on a counterexample
+     */
+    public Findings examine(GoodRounds chain, Prover prover, BiFunction<Obligation, Structure, Execution> execute) {
+        try {
+            return findings(chain, prover, execute);
+        } catch (RuntimeException | AssertionError e) {
+            // the verdicts stand without this check, so its failure must not end the verification
+            String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            String text = "the good rounds of \"" + chain.name() + "\" are not checked, by an error in Earshot: " + why;
+            return new Findings(new Tolerance(Optional.empty(), List.of(), text), List.of());
+        }
+    }
+
+    private Findings findings(GoodRounds chain, Prover prover, BiFunction<Obligation, Structure, Execution> execute) {
+        Premises premises = new Premises(system);
+        Demands demands = Demands.of(Demands.conditions(system, chain), premises, prover);
+        List<Doubt> doubts = new ArrayList<>();
+        for (int index = 0; index < rules.size(); index++) {
+            doubt(chain, index, premises, demands, prover, execute).ifPresent(doubts::add);
+        }
+        return new Findings(Tolerance.of(system, chain, demands), doubts);
+    }
+
+    private Optional<Doubt> doubt(
+            GoodRounds chain,
+            int index,
+            Premises premises,
+            Demands demands,
+            Prover prover,
+            BiFunction<Obligation, Structure, Execution> execute) {
+        ClosingRule rule = rules.get(index);
+        Optional<Doubt> doubt = Optional.empty();
+        for (int link = 0; link < chain.links().size(); link++) {
+            if (Places.of(system).inPhases(link) != rule.round()
+                    || chain.links().get(link).conditions().isEmpty()) {
+                continue;
+            }
+            if (rule.enough().isEmpty()) {
+                return Optional.of(new Doubt(index, Optional.empty()));
+            }
+            EarlyClosing closing = new EarlyClosing(system, premises, chain, link, rule, demands.quorums());
+            if (!closing.isProved(prover)) {
+                Optional<EarlyCase> early = closing.smallCase(prover, execute);
+                doubt = Optional.of(new Doubt(index, early));
+                if (early.isPresent()) {
+                    break;
+                }
+            }
+        }
+        return doubt;
+    }
+
+    /** The findings as reports show them, with the positions in the code of this class. */
+    public Liveness described(GoodRounds chain, Findings findings, String className) {
+        List<Liveness.Warning> warnings = new ArrayList<>();
+        List<String> unchecked = new ArrayList<>();
+        for (Doubt doubt : findings.doubts()) {
+            ClosingRule rule = rules.get(doubt.rule());
+            RoundRelation round = system.rounds().get(rule.round());
+            Place where = Internals.place(className, rule.where().orElse(round.where()));
+            String method = "enough() of round " + round.name();
+            if (doubt.early().isEmpty()) {
+                unchecked.add(method + " (" + where + ") is not checked against \"" + chain.name() + "\": "
+                        + (rule.enough().isEmpty()
+                                ? "it cannot be read as logic"
+                                : "neither a proof nor a small case was found within the budget"));
+                continue;
+            }
+            EarlyCase early = doubt.early().get();
+            String text = method + (rule.where().isEmpty() ? ", inherited from " + rule.owner() + "," : "")
+                    + " can close it too early: " + early.text() + ". \"" + chain.name()
+                    + "\" may then hold only in the slow timed rounds that the runtime falls back to;"
+                    + " let enough() wait for what the good round needs";
+            warnings.add(new Liveness.Warning(chain.name(), round.name(), where, early.n(), text));
+        }
+        Tolerance tolerance = findings.tolerance();
+        return new Liveness(
+                chain.name(),
+                tolerance.crashes(),
+                tolerance.conditions(),
+                chain.start().map(StatedClaim::name),
+                tolerance.text(),
+                warnings,
+                unchecked);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.earshot.verifier.pipeline;
+
+import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Verdict;
+import dev.earshot.verifier.bytecode.ClosingRule;
+import dev.earshot.verifier.counterexample.Counterexamples;
+import dev.earshot.verifier.liveness.LivenessCheck;
+import dev.earshot.verifier.session.Workers;
+import dev.earshot.verifier.smt.Settings;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.TransitionSystem;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.NullMarked;
+
+/** A task for each proved termination claim. They start when the report is complete, so they cannot change it. */
+@NullMarked
+final class LivenessTasks {
+    private final Context<?> context;
+    private final TransitionSystem system;
+    private final List<ClosingRule> rules;
+    private final LivenessCheck check;
+
+    /** @param lemmas those that were inferred, and are proved with the claims */
+    LivenessTasks(Context<?> context, Lemmas lemmas, List<ClosingRule> rules) {
+        this.context = context;
+        this.system = lemmas.addedTo(context.system);
+        this.rules = rules;
+        this.check = new LivenessCheck(system, rules);
+    }
+
+    /** Runs the tasks; nothing if the verification is cancelled meanwhile. */
+    List<Liveness> of(Report report) {
+        List<Future<Liveness>> tasks = system.terminations().stream()
+                .filter(chain -> report.claims().stream()
+                        .anyMatch(it -> it.name().equals(chain.name()) && it.verdict() instanceof Verdict.Proved))
+                .map(chain -> context.scheduler.workers().start(() -> of(chain, report.className())))
+                .toList();
+        List<Liveness> found = tasks.stream().map(Workers::result).toList();
+        return context.scheduler.isCancelled() ? List.of() : found;
+    }
+
+    private Liveness of(GoodRounds chain, String className) {
+        Settings settings = LivenessCheck.limited(context.options.proving());
+        LivenessCheck.Findings findings = context.results
+                .of(
+                        LivenessCheck.Findings.class,
+                        () -> List.of(context.code.ofAll(), system, chain.name(), rules, settings))
+                .orElse(() -> check.examine(
+                        chain,
+                        context.scheduler.prover(settings),
+                        new Counterexamples<>(context.instances.loader(), system)::execute));
+        return check.described(chain, findings, className);
+    }
+}
