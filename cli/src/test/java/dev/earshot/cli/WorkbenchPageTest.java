@@ -187,6 +187,20 @@ class WorkbenchPageTest {
     }
 
     @Test
+    void a_round_that_closes_too_early_is_shown_with_the_verdicts() throws IOException {
+        String enough = "public boolean enough(Mailbox<Integer> in) { return in.isMajority(); }";
+        Tutorial.compiled(folder, "TwoThirdsVote", "extends Round<Integer> \\{", "$0 " + enough);
+        try (Served served = shown("TwoThirdsVote", "--classpath", "classes")) {
+            served.status(it -> !it.at("/verification/outcome").isEmpty());
+
+            browser.click("#verdicts summary");
+
+            assertThat(browser.text("#verdicts"))
+                    .contains("✓ all", "enough() of round Vote can close it too early", "fewer than n/3 crashes");
+        }
+    }
+
+    @Test
     void inferred_invariants_are_shown_below_the_verdicts() throws IOException {
         Tutorial.compiled(folder, "TwoThirdsVote", "(?s)spec\\.invariant\\(.*?;|spec\\.termination\\(.*?;", "");
         try (Served served = shown("TwoThirdsVote", "--classpath", "classes")) {

@@ -136,6 +136,37 @@ class VerifyMojoTest {
                 .hasMessageStartingWith("a claim is refuted by an executed run: Unreadable");
     }
 
+    @Tag("medium")
+    @Test
+    void a_round_that_closes_too_early_is_a_warning_and_fails_nothing() throws Exception {
+        compiled("""
+            import dev.earshot.specs.*;
+            import dev.earshot.specs.heardof.PerRound;
+            import java.util.*;
+
+            public class Plain extends DecidingProcess<Boolean, Boolean> {
+                protected void init(Boolean input) {}
+                protected List<Round<?>> rounds() { return List.of(new Greet()); }
+
+                final class Greet extends Round<Boolean> {
+                    public void send(Outbox<Boolean> out) { out.broadcast(true); }
+                    public boolean enough(Mailbox<Boolean> in) { return !in.isEmpty(); }
+                    public void update(Mailbox<Boolean> in) { if (in.isMajority()) decide(true); }
+                }
+
+                static class Claims implements Specification<Plain> {
+                    public void specify(Spec<Plain> spec) {
+                        spec.termination("all decide").when(PerRound.majority()).then("done", Consensus.allDecided());
+                    }
+                }
+            }
+            """).execute();
+
+        assertThat(log)
+                .contains("info: progress: the good rounds of \"all decide\" tolerate fewer than n/2 crashes")
+                .anyMatch(line -> line.startsWith("warn: warning: Plain.java:11: enough() of round Greet can close"));
+    }
+
     @Test
     void a_module_without_protocols_is_skipped() throws Exception {
         compiled("public class Plain {}").execute();

@@ -2,6 +2,8 @@ package dev.earshot.protocols;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -106,7 +108,7 @@ final class CatalogProofs {
         return new Verifier(options(seed), Progress.none(), Reader.create()).verify(entry.load(4, Map.of()));
     }
 
-    /** The verdict on each claim, what it holds under, how many obligations it took, and which branches are never taken. */
+    /** The verdict on each claim, what it holds under, how many obligations it took, what good rounds need, and which branches are never taken. */
     private static String claims(Report report) {
         StringBuilder text = new StringBuilder();
         for (ClaimReport claim : report.claims()) {
@@ -125,6 +127,13 @@ final class CatalogProofs {
                                     : "\", " + obligations + (obligations > 1 ? " obligations" : " obligation"))
                     .append(claim.holdsIf().isEmpty() ? "" : ", if " + claim.holdsIf())
                     .append('\n');
+        }
+        for (Liveness liveness : Accounting.liveness(report)) {
+            liveness.remarks()
+                    .forEach(remark -> text.append("progress: ").append(remark).append('\n'));
+            // the case itself depends on the solver's seed
+            liveness.warnings()
+                    .forEach(it -> text.append("warning: " + it.round() + " can close too early, n=" + it.n() + "\n"));
         }
         report.notes().stream()
                 .filter(note -> !OUT_OF_EFFORT.matcher(note).matches())

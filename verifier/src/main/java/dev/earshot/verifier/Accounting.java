@@ -37,8 +37,15 @@ public final class Accounting {
         private final Map<String, String> rounds = new HashMap<>();
         private final String nothingClaimed;
         private final Optional<Inferred> inferred;
+        private final List<Liveness> liveness;
 
-        Verdicts(Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts, Optional<Inferred> inferred) {
+        Verdicts(
+                Protocol<?> protocol,
+                Set<String> asked,
+                List<ClaimReport> verdicts,
+                Optional<Inferred> inferred,
+                List<Liveness> liveness) {
+            this.liveness = List.copyOf(liveness);
             this.verdicts = List.copyOf(verdicts);
             this.stated = Account.of(protocol.spec()).entries();
             this.inferred = inferred;
@@ -76,12 +83,16 @@ public final class Accounting {
                 new Verdict.Refuted(run, List.of()),
                 "",
                 List.of())));
-        return new Verdicts(protocol, asked, refuted, Optional.empty());
+        return new Verdicts(protocol, asked, refuted, Optional.empty(), List.of());
     }
 
     /** The claims of a report. One that was asked for and has no verdict is unknown, so every format shows it. */
     public static List<ClaimReport> claims(
-            Protocol<?> protocol, Set<String> asked, List<ClaimReport> verdicts, Optional<Inferred> inferred) {
+            Protocol<?> protocol,
+            Set<String> asked,
+            List<ClaimReport> verdicts,
+            Optional<Inferred> inferred,
+            List<Liveness> liveness) {
         Account account = Account.of(protocol.spec());
         account.select(asked);
         verdicts.forEach(claim -> record(account, claim));
@@ -96,7 +107,7 @@ public final class Accounting {
                     "",
                     List.of()));
         }
-        return new Verdicts(protocol, asked, all, inferred);
+        return new Verdicts(protocol, asked, all, inferred, liveness);
     }
 
     static List<ClaimReport> copyOf(List<ClaimReport> claims) {
@@ -175,5 +186,10 @@ public final class Accounting {
     /** What inference has contributed; empty if the verdicts are those from the stated invariants. */
     public static Optional<Inferred> inferred(Report report) {
         return report.claims() instanceof Verdicts known ? known.inferred : Optional.empty();
+    }
+
+    /** What the proved termination claims need of a real network, in the order stated. */
+    public static List<Liveness> liveness(Report report) {
+        return report.claims() instanceof Verdicts known ? known.liveness : List.of();
     }
 }

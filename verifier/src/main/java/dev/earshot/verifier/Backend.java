@@ -51,9 +51,6 @@ public interface Backend {
     /** Verifies these claims, or all if none is named. */
     Report verify(Protocol<?> protocol, Set<String> claims, Setup setup, Scheduler scheduler);
 
-    /** The same, with what the proved termination claims need of a real network. */
-    Assessment assess(Protocol<?> protocol, Set<String> claims, Setup setup, Scheduler scheduler);
-
     /** Compares a reading with the running code, and returns what that left open. */
     List<String> validate(Protocol<?> protocol, Reading reading, Setup setup, Scheduler scheduler);
 

@@ -52,6 +52,20 @@ public record Liveness(
         }
     }
 
+    /** What this claim of the report needs, if it is a proved termination claim. */
+    public static Optional<Liveness> of(Report report, Report.ClaimReport claim) {
+        return Accounting.liveness(report).stream()
+                .filter(it -> it.claim.equals(claim.name()))
+                .findFirst();
+    }
+
+    /** The warnings of all claims of the report. */
+    public static List<Warning> warningsOf(Report report) {
+        return Accounting.liveness(report).stream()
+                .flatMap(it -> it.warnings.stream())
+                .toList();
+    }
+
     /** The sentence on crashes, then those on what could not be checked. */
     public List<String> remarks() {
         List<String> remarks = new ArrayList<>(List.of(text));

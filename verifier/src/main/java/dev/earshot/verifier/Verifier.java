@@ -1,7 +1,6 @@
 package dev.earshot.verifier;
 
 import dev.earshot.specs.account.Account;
-import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
@@ -95,28 +94,12 @@ public final class Verifier {
      * @throws AssertionError if Earshot contradicts itself: an error of the verifier, not of the protocol
      */
     public Report verify(Protocol<?> protocol, Set<String> claims) {
-        requireClaims(protocol, claims);
-        return verified(protocol, claims);
-    }
-
-    /**
-     * Verifies these claims, or all if none is named, and finds what the proved termination claims need of a real
-     * network.
-     *
-     * @hidden
-     */
-    @Internal
-    public Assessment assess(Protocol<?> protocol, Set<String> claims) {
-        requireClaims(protocol, claims);
-        return scheduled(scheduler -> backend.assess(protocol, claims, setup, scheduler));
-    }
-
-    private static void requireClaims(Protocol<?> protocol, Set<String> claims) {
         for (String claim : claims) {
             if (!Accounting.isDefinedness(claim) && !Account.of(protocol.spec()).has(claim)) {
                 throw new IllegalArgumentException(protocol.name() + " has no claim \"" + claim + "\"");
             }
         }
+        return verified(protocol, claims);
     }
 
     /** Makes running verifications end soon, with unknown for what is not decided; callable from any thread. */

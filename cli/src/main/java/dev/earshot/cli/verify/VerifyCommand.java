@@ -16,7 +16,6 @@ import dev.earshot.protocols.Catalog;
 import dev.earshot.protocols.Entry;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Disagreement;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Report;
@@ -191,13 +190,13 @@ public final class VerifyCommand implements Command {
         }
         RunFiles files = new RunFiles("verify", console, folder, classPath);
         KeptRuns runs = new KeptRuns(files);
-        List<Assessment> reports;
+        List<Report> reports;
         try (Decided decided = new Decided(console, folder)) {
             reports = verified(console, protocols, runs, decided);
         } catch (Disagreement e) {
             return contradicted(console, e, files.keep(e.protocol(), e.claim(), e.trace()));
         }
-        Reports whole = runs.named(Reports.assessed(reports));
+        Reports whole = runs.named(Reports.of(reports));
         if (format != Format.TEXT || annotations) {
             List<Path> near = new ArrayList<>(classPath.places(console));
             near.add(console.directory());
@@ -247,21 +246,20 @@ public final class VerifyCommand implements Command {
                 .toList();
     }
 
-    private List<Assessment> verified(Console console, List<Protocol<?>> protocols, KeptRuns runs, Decided decided)
+    private List<Report> verified(Console console, List<Protocol<?>> protocols, KeptRuns runs, Decided decided)
             throws InterruptedException {
         Options usual = options(seed);
         ProofStore store = noCache ? ProofStore.none() : given.orElseGet(() -> store(console));
-        List<Assessment> reports = new ArrayList<>();
+        List<Report> reports = new ArrayList<>();
         for (Protocol<?> protocol : protocols) {
-            Assessment assessment = seeds == null
+            Report report = seeds == null
                     ? verified(console, protocol, quick ? usual.quickly() : usual, store, decided)
                     : worst(console, protocol, decided);
-            Report report = assessment.report();
             runs.keep(protocol, report);
             report.secondOpinion().ifPresent(opinion -> keep(console, protocol, opinion));
-            reports.add(assessment);
+            reports.add(report);
             if (isReadByPeople()) {
-                Reports one = runs.named(Reports.assessed(List.of(assessment)));
+                Reports one = runs.named(Reports.of(List.of(report)));
                 console.out()
                         .print((obligations
                                         ? one.text()
@@ -314,25 +312,22 @@ public final class VerifyCommand implements Command {
     }
 
     /** Verifies with each seed, and tells how these differ. */
-    private Assessment worst(Console console, Protocol<?> protocol, Decided decided) throws InterruptedException {
-        List<Assessment> all = new ArrayList<>();
+    private Report worst(Console console, Protocol<?> protocol, Decided decided) throws InterruptedException {
         Map<Integer, Report> bySeed = new LinkedHashMap<>();
         for (int i = 0; i < seeds; i++) {
             int next = (int) ((seed + (long) i) % Integer.MAX_VALUE);
-            all.add(verified(console, protocol, options(next), ProofStore.none(), decided));
-            bySeed.put(next, all.get(i).report());
+            bySeed.put(next, verified(console, protocol, options(next), ProofStore.none(), decided));
         }
         (isReadByPeople() ? console.out() : console.err())
                 .print(StabilityText.of(protocol.name(), seeds, Stability.of(bySeed)) + "\n");
-        int exit = Reports.assessed(all).exitCode();
-        return all.stream()
-                .filter(each -> each.report().exitCode() == exit)
+        int exit = Reports.of(List.copyOf(bySeed.values())).exitCode();
+        return bySeed.values().stream()
+                .filter(report -> report.exitCode() == exit)
                 .findFirst()
                 .orElseThrow();
     }
 
-    private Assessment verified(
-            Console console, Protocol<?> protocol, Options options, ProofStore store, Decided decided)
+    private Report verified(Console console, Protocol<?> protocol, Options options, ProofStore store, Decided decided)
             throws InterruptedException {
         Reader reader = SourceFolders.reader(console.directory());
         try (VerifyProgress told = new VerifyProgress(console, protocol, decided);
@@ -349,7 +344,7 @@ public final class VerifyCommand implements Command {
                             solver.stop();
                         }
                     },
-                    () -> verifier.assess(protocol, Set.copyOf(claims)));
+                    () -> verifier.verify(protocol, Set.copyOf(claims)));
         }
     }
 

@@ -69,7 +69,6 @@ final class Enough {
         List<Val> arguments = List.of(machine.constants.of(round), Val.Mailbox.RECEIVED);
         Optional<Val> value = machine.readOnly(target, code, arguments, machine.model.symbolic(self));
         if (value.isEmpty()) {
-            rules.add(rule(index, code, Optional.empty(), List.of()));
             Purity.require(
                     machine.files, machine.refusals, machine.model::isVariable, process, type, NAME, DESCRIPTOR, what);
             return Optional.empty();
@@ -80,12 +79,12 @@ final class Enough {
         rules.add(rule(
                 index,
                 code,
-                value.map(Numbers::term),
+                Numbers.term(value.get()),
                 target.operators.subList(operators.size(), target.operators.size())));
         return Optional.of(target.defined);
     }
 
-    private static ClosingRule rule(int index, ClassFiles.Code code, Optional<Term> value, List<MailboxOperator> more) {
+    private static ClosingRule rule(int index, ClassFiles.Code code, Term value, List<MailboxOperator> more) {
         boolean isOurs = code.owner().getPackageName().equals(Round.class.getPackageName());
         Optional<CodePlace> where = isOurs ? Optional.empty() : Optional.of(code.at(Lines.first(code.method())));
         return new ClosingRule(index, code.owner().getSimpleName(), where, value, more);

@@ -4,10 +4,10 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.LooseSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.parameters.SmallestParameters;
-import dev.earshot.verifier.Assessment;
+import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -31,12 +31,12 @@ public final class Earshot {
     private Earshot() {}
 
     private static ProtocolVerifier usual() {
-        Verifier verifier = new Verifier().inferring(!Boolean.getBoolean("earshot.noInfer"));
-        return protocol -> {
-            Assessment assessment = verifier.assess(protocol, Set.of());
-            assessment.warnings().forEach(warning -> System.err.println(warning.line()));
-            return assessment.report();
-        };
+        return new Verifier().inferring(!Boolean.getBoolean("earshot.noInfer"))::verify;
+    }
+
+    private static Report warned(Report report) {
+        Liveness.warningsOf(report).forEach(warning -> System.err.println(warning.line()));
+        return report;
     }
 
     /**
@@ -63,14 +63,14 @@ public final class Earshot {
         Protocol<?> protocol =
                 Protocol.of(type, SmallestParameters.of(type, Map.of()).orElse(Map.of()));
         LooseSpecifications.refuse(type, protocol.spec());
-        return Verification.of(verifier.verify(protocol), TraceFiles.ofClass(protocol));
+        return Verification.of(warned(verifier.verify(protocol)), TraceFiles.ofClass(protocol));
     }
 
     /** Verifies the protocol whose processes the supplier creates, with the given verifier. */
     public static <P extends RoundProcess<?, ?>> Verification verify(ProtocolVerifier verifier, Supplier<P> maker) {
         Protocol<P> protocol = Protocol.of(maker);
         LooseSpecifications.refuse(protocol.type(), protocol.spec());
-        return Verification.of(verifier.verify(protocol), TraceFiles.ofMaker(protocol));
+        return Verification.of(warned(verifier.verify(protocol)), TraceFiles.ofMaker(protocol));
     }
 
     /**

@@ -23,7 +23,8 @@ record EarlyCase(int n, String text) {
         StringBuilder text = new StringBuilder("with n=" + n);
         schedule.parameters().forEach((name, value) -> text.append(" " + name + "=" + value));
         String live = set(n, q -> holds(structure, LiveSet.LIVE, q));
-        text.append(live.equals(set(n, q -> true)) ? " and no crash, " : " and only " + live + " live, ");
+        text.append(live.equals(set(n, q -> true)) ? " and no crash" : " and only " + live + " live");
+        text.append(", in a state that the invariants allow, ");
 
         List<String> early = new ArrayList<>();
         IntStream.range(0, n).forEach(p -> {

@@ -102,7 +102,7 @@ final class EarlyClosing {
         List<Term> good = new ArrayList<>(List.of(LiveSet.heardByAll(when)));
         quorums.forEach(quorum -> good.add(LiveSet.byCount(quorum.formula())));
         closed.add(new Labelled("the live processes allow a good round", Terms.and(good)));
-        closed.add(new Labelled("how the round closes", closing(rule.enough().orElseThrow())));
+        closed.add(new Labelled("how the round closes", closing(rule.enough())));
         rule.operators().forEach(operator -> closed.addAll(MailboxAxioms.of(operator)));
     }
 

@@ -65,17 +65,6 @@ public final class LivenessCheck {
      * @param execute runs the real code on a counterexample
      */
     public Findings examine(GoodRounds chain, Prover prover, BiFunction<Obligation, Structure, Execution> execute) {
-        try {
-            return findings(chain, prover, execute);
-        } catch (RuntimeException | AssertionError e) {
-            // the verdicts stand without this check, so its failure must not end the verification
-            String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            String text = "the good rounds of \"" + chain.name() + "\" are not checked, by an error in Earshot: " + why;
-            return new Findings(new Tolerance(Optional.empty(), List.of(), text), List.of());
-        }
-    }
-
-    private Findings findings(GoodRounds chain, Prover prover, BiFunction<Obligation, Structure, Execution> execute) {
         Premises premises = new Premises(system);
         Demands demands = Demands.of(Demands.conditions(system, chain), premises, prover);
         List<Doubt> doubts = new ArrayList<>();
@@ -98,9 +87,6 @@ public final class LivenessCheck {
             if (Places.of(system).inPhases(link) != rule.round()
                     || chain.links().get(link).conditions().isEmpty()) {
                 continue;
-            }
-            if (rule.enough().isEmpty()) {
-                return Optional.of(new Doubt(index, Optional.empty()));
             }
             EarlyClosing closing = new EarlyClosing(system, premises, chain, link, rule, demands.quorums());
             if (!closing.isProved(prover)) {
@@ -125,15 +111,13 @@ public final class LivenessCheck {
             String method = "enough() of round " + round.name();
             if (doubt.early().isEmpty()) {
                 unchecked.add(method + " (" + where + ") is not checked against \"" + chain.name() + "\": "
-                        + (rule.enough().isEmpty()
-                                ? "it cannot be read as logic"
-                                : "neither a proof nor a small case was found within the budget"));
+                        + "neither a proof nor a small case was found within the budget");
                 continue;
             }
             EarlyCase early = doubt.early().get();
             String text = method + (rule.where().isEmpty() ? ", inherited from " + rule.owner() + "," : "")
                     + " can close it too early: " + early.text() + ". \"" + chain.name()
-                    + "\" may then hold only in the slow timed rounds that the runtime falls back to;"
+                    + "\" may then have to wait for the slow timed rounds (docs/progress.md);"
                     + " let enough() wait for what the good round needs";
             warnings.add(new Liveness.Warning(chain.name(), round.name(), where, early.n(), text));
         }
@@ -146,5 +130,19 @@ public final class LivenessCheck {
                 tolerance.text(),
                 warnings,
                 unchecked);
+    }
+
+    /** What is reported of a chain whose check has thrown. */
+    public static Liveness failed(GoodRounds chain, Throwable cause) {
+        String text = "the good rounds of \"" + chain.name() + "\" are not checked, since the check failed: "
+                + cause.toString().lines().findFirst().orElse("");
+        return new Liveness(
+                chain.name(),
+                Optional.empty(),
+                List.of(),
+                chain.start().map(StatedClaim::name),
+                text,
+                List.of(),
+                List.of());
     }
 }

@@ -4,10 +4,10 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Inferred;
 import dev.earshot.verifier.Internals;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -60,11 +60,10 @@ final class Job<P extends RoundProcess<?, ?>> {
     /** The proofs for a second solver, with those of the parts. */
     private final Map<Obligation, Certificate> proofs = new LinkedHashMap<>();
 
+    private final List<ClosingRule> rules = new ArrayList<>();
+
     private List<String> restsOn = List.of();
     private boolean isPart;
-
-    /** Present once the claims have verdicts. */
-    private Optional<Supplier<LivenessTasks>> liveness = Optional.empty();
 
     /** A verification of these claims, or of all if none is named. */
     Job(Protocol<P> protocol, Set<String> claims, Backend.Setup setup, Scheduler scheduler) {
@@ -82,19 +81,12 @@ final class Job<P extends RoundProcess<?, ?>> {
         return new Translation<>(protocol, reading, code, options, results, scheduler);
     }
 
-    Assessment assessment() {
-        Report report = report();
-        return new Assessment(
-                report, liveness.map(tasks -> tasks.get().of(report)).orElse(List.of()));
-    }
-
     Report report() {
         // the solver is loaded while the code is read
         Future<Prover> loading = scheduler.workers().start(() -> {
             results.prepare();
             return scheduler.prover(options.proving());
         });
-        List<ClosingRule> rules = new ArrayList<>();
         Reading reading = setup.reader().readWithRules(protocol, rules::add);
         Prover prover = Workers.result(loading);
         if (reading.system().isEmpty()) {
@@ -117,20 +109,19 @@ final class Job<P extends RoundProcess<?, ?>> {
                         results,
                         scheduler);
         Verdicts verdicts;
+        Context<P> stated;
         try {
-            Context<P> stated =
-                    new Context<>(protocol, reading.read().orElseThrow(), system, code, results, scheduler, setup);
+            stated = new Context<>(protocol, reading.read().orElseThrow(), system, code, results, scheduler, setup);
             Context<P> context = setup.inference() == Backend.Inference.PROVE
                     ? stated.storedLemmas().find().map(stated::with).orElse(stated)
                     : stated;
             verdicts = new Verification<>(context, translation).verdicts();
-            liveness = Optional.of(() -> new LivenessTasks(stated, verdicts.lemmas(), rules));
         } catch (AssertionError e) {
             // if the code was misread, report that error, since it caused this one
             translation.await();
             throw e;
         }
-        return assembled(reading, system, verdicts, translation.await(), prover);
+        return assembled(reading, stated, verdicts, translation.await(), prover);
     }
 
     private Report ofPart(Protocol<?> part) {
@@ -168,7 +159,8 @@ final class Job<P extends RoundProcess<?, ?>> {
     }
 
     private Report assembled(
-            Reading reading, TransitionSystem system, Verdicts verdicts, Translation.Compared compared, Prover prover) {
+            Reading reading, Context<P> stated, Verdicts verdicts, Translation.Compared compared, Prover prover) {
+        TransitionSystem system = stated.system;
         List<String> notes = new ArrayList<>(Wording.replaced(protocol));
         if (verdicts.claims().isEmpty() && claims.stream().anyMatch(Accounting::isDefinedness)) {
             notes.add("the code has no operation that can fail, so definedness needs no proof");
@@ -178,7 +170,12 @@ final class Job<P extends RoundProcess<?, ?>> {
         Optional<SecondOpinion> opinion = setup.second()
                 .filter(any -> !isPart)
                 .map(solver -> Internals.opinion(scheduler.workers(), solver, prover, proofs));
-        stoppedByClock(scheduler.stoppedByClock()).ifPresent(notes::add);
+        int stopped = scheduler.stoppedByClock();
+        stoppedByClock(stopped).ifPresent(notes::add);
+        List<ClaimReport> decided =
+                doubt(opinion).map(why -> unproved(verdicts.claims(), why)).orElse(verdicts.claims());
+        List<Liveness> liveness =
+                isPart ? List.of() : new LivenessTasks(stated, verdicts.lemmas(), rules).of(decided, className);
         return new Report(
                 protocol.name(),
                 className,
@@ -187,13 +184,7 @@ final class Job<P extends RoundProcess<?, ?>> {
                         .toList(),
                 system.print(),
                 List.of(),
-                Accounting.claims(
-                        protocol,
-                        claims,
-                        doubt(opinion)
-                                .map(why -> unproved(verdicts.claims(), why))
-                                .orElse(verdicts.claims()),
-                        inferred(verdicts, system)),
+                Accounting.claims(protocol, claims, decided, inferred(verdicts, system), liveness),
                 ReportNotes.joined(List.of(
                         restsOn,
                         reading.notes(),
@@ -203,7 +194,7 @@ final class Job<P extends RoundProcess<?, ?>> {
                         notes)),
                 compared.validation(),
                 verdicts.explored(),
-                scheduler.stoppedByClock(),
+                stopped,
                 environment(),
                 opinion,
                 Duration.ofNanos(System.nanoTime() - start));

@@ -1,7 +1,7 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.verifier.Liveness;
-import dev.earshot.verifier.Report;
+import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.ClosingRule;
 import dev.earshot.verifier.counterexample.Counterexamples;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.NullMarked;
 
-/** A task for each proved termination claim. They start when the report is complete, so they cannot change it. */
+/** A task for each proved termination claim. They start when all verdicts are final, so they change none. */
 @NullMarked
 final class LivenessTasks {
     private final Context<?> context;
@@ -31,11 +31,11 @@ final class LivenessTasks {
     }
 
     /** Runs the tasks; nothing if the verification is cancelled meanwhile. */
-    List<Liveness> of(Report report) {
+    List<Liveness> of(List<ClaimReport> claims, String className) {
         List<Future<Liveness>> tasks = system.terminations().stream()
-                .filter(chain -> report.claims().stream()
+                .filter(chain -> claims.stream()
                         .anyMatch(it -> it.name().equals(chain.name()) && it.verdict() instanceof Verdict.Proved))
-                .map(chain -> context.scheduler.workers().start(() -> of(chain, report.className())))
+                .map(chain -> context.scheduler.workers().start(() -> of(chain, className)))
                 .toList();
         List<Liveness> found = tasks.stream().map(Workers::result).toList();
         return context.scheduler.isCancelled() ? List.of() : found;
@@ -43,14 +43,19 @@ final class LivenessTasks {
 
     private Liveness of(GoodRounds chain, String className) {
         Settings settings = LivenessCheck.limited(context.options.proving());
-        LivenessCheck.Findings findings = context.results
-                .of(
-                        LivenessCheck.Findings.class,
-                        () -> List.of(context.code.ofAll(), system, chain.name(), rules, settings))
-                .orElse(() -> check.examine(
-                        chain,
-                        context.scheduler.prover(settings),
-                        new Counterexamples<>(context.instances.loader(), system)::execute));
-        return check.described(chain, findings, className);
+        try {
+            LivenessCheck.Findings findings = context.results
+                    .of(
+                            LivenessCheck.Findings.class,
+                            () -> List.of(context.code.ofAll(), system, chain.name(), rules, settings))
+                    .orElse(() -> check.examine(
+                            chain,
+                            context.scheduler.prover(settings),
+                            new Counterexamples<>(context.instances.loader(), system)::execute));
+            return check.described(chain, findings, className);
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            // the verdicts stand without this check, so its failure must not change the exit code
+            return LivenessCheck.failed(chain, e);
+        }
     }
 }

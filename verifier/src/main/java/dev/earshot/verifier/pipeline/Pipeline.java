@@ -1,7 +1,6 @@
 package dev.earshot.verifier.pipeline;
 
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Backend;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.bytecode.Reading;
@@ -17,11 +16,6 @@ public final class Pipeline implements Backend {
     @Override
     public Report verify(Protocol<?> protocol, Set<String> claims, Backend.Setup setup, Scheduler scheduler) {
         return new Job<>(protocol, claims, setup, scheduler).report();
-    }
-
-    @Override
-    public Assessment assess(Protocol<?> protocol, Set<String> claims, Backend.Setup setup, Scheduler scheduler) {
-        return new Job<>(protocol, claims, setup, scheduler).assessment();
     }
 
     @Override

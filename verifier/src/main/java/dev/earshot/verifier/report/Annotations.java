@@ -53,7 +53,7 @@ final class Annotations {
                         report.protocol() + ": not proved because of \"" + cause.name() + "\"",
                         Explanation.line(group)));
             }
-            for (Liveness.Warning warning : reports.assessment(report).warnings()) {
+            for (Liveness.Warning warning : Liveness.warningsOf(report)) {
                 lines.append(command(
                         "warning",
                         reports.sources(),

@@ -1,7 +1,6 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
@@ -15,16 +14,14 @@ import java.util.Optional;
 /** The section of one protocol: why claims fail, the gravest first, then all claims. */
 final class HtmlProtocol {
     private final Markup page;
-    private final Assessment assessment;
     private final Report report;
     private final Replays replays;
     private final String anchor;
     private final Causes causes;
 
-    HtmlProtocol(Markup page, Assessment assessment, Replays replays, String anchor) {
+    HtmlProtocol(Markup page, Report report, Replays replays, String anchor) {
         this.page = page;
-        this.assessment = assessment;
-        this.report = assessment.report();
+        this.report = report;
         this.replays = replays;
         this.anchor = anchor;
         this.causes = Causes.of(report);
@@ -43,7 +40,7 @@ final class HtmlProtocol {
         page.close().line();
         refusals();
         causes.causes().forEach(this::findings);
-        assessment.warnings().forEach(this::warning);
+        Liveness.warningsOf(report).forEach(this::warning);
         if (!report.claims().isEmpty()) {
             claims();
         }
@@ -130,7 +127,7 @@ final class HtmlProtocol {
         if (!limits.isEmpty()) {
             page.element("span", limits, "class", "condition");
         }
-        assessment.of(claim).stream()
+        Liveness.of(report, claim).stream()
                 .flatMap(liveness -> liveness.remarks().stream())
                 .forEach(remark -> page.element("span", remark, "class", "condition"));
         consequence.ifPresent(it -> page.element("span", it.reason(), "class", "condition"));

@@ -39,7 +39,7 @@ final class HtmlReport {
             overview();
         }
         for (int i : order) {
-            new HtmlProtocol(page, reports.assessment(reports.all().get(i)), reports.replays(), anchor(i)).write();
+            new HtmlProtocol(page, reports.all().get(i), reports.replays(), anchor(i)).write();
         }
         legend();
         return Page.whole(headline() + " · Earshot", page);

@@ -15,7 +15,6 @@ import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Place;
 import dev.earshot.verifier.Report;
@@ -82,10 +81,10 @@ final class JsonReport {
             node.set("inferred", JsonTrees.array(report.inferred(), NODES::textNode));
         }
         node.set("notes", JsonTrees.array(report.notes(), NODES::textNode));
-        Assessment assessment = reports.assessment(report);
-        if (!assessment.liveness().isEmpty()) {
-            node.set("progress", JsonTrees.array(assessment.liveness(), JsonReport::progress));
-            node.set("warnings", JsonTrees.array(assessment.warnings(), it -> warning(it, reports.sources())));
+        List<Liveness> liveness = Accounting.liveness(report);
+        if (!liveness.isEmpty()) {
+            node.set("progress", JsonTrees.array(liveness, JsonReport::progress));
+            node.set("warnings", JsonTrees.array(Liveness.warningsOf(report), it -> warning(it, reports.sources())));
         }
         report.secondOpinion().ifPresent(opinion -> node.set("secondOpinion", secondOpinion(opinion)));
         return node;

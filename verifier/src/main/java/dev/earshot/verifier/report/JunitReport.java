@@ -1,7 +1,7 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Assessment;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.report.TestSuite.Case;
@@ -22,16 +22,15 @@ final class JunitReport {
 
     static String render(Reports reports) {
         return TestSuite.xml(reports.worstFirst().stream()
-                .map(report -> suite(reports.assessment(report), reports.replays()))
+                .map(report -> suite(report, reports.replays()))
                 .toList());
     }
 
-    private static TestSuite suite(Assessment assessment, Replays replays) {
-        Report report = assessment.report();
+    private static TestSuite suite(Report report, Replays replays) {
         List<Case> cases = new ArrayList<>();
         unread(report).ifPresent(cases::add);
         Causes causes = Causes.of(report);
-        causes.claims().forEach(claim -> cases.add(test(assessment, causes, claim, replays)));
+        causes.claims().forEach(claim -> cases.add(test(report, causes, claim, replays)));
         return new TestSuite(report.className(), report.time(), report.environment(), cases);
     }
 
@@ -65,18 +64,16 @@ final class JunitReport {
                         Explanation.of(report, claim, replays)));
     }
 
-    private static Case test(Assessment assessment, Causes causes, ClaimReport claim, Replays replays) {
-        Report report = assessment.report();
+    private static Case test(Report report, Causes causes, ClaimReport claim, Replays replays) {
         Optional<Problem> problem =
                 claim.verdict().isGood() ? Optional.empty() : Optional.of(problem(report, causes, claim, replays));
         String limits = TextReport.limits(report, claim);
         String conditions = limits.isEmpty() ? "" : ", " + limits;
         String output = claim.verdict().strength() + "   " + claim.kind() + "   " + claim.where() + conditions + "\n"
                 + TextReport.obligations(claim) + "\n"
-                + assessment.of(claim).stream()
-                        .flatMap(liveness -> liveness.lines().stream())
-                        .map(line -> line + "\n")
-                        .collect(Collectors.joining());
+                + Liveness.of(report, claim)
+                        .map(it -> String.join("\n", it.lines()) + "\n")
+                        .orElse("");
         return new Case(claim.name(), TextReport.time(claim), problem, output);
     }
 }

@@ -1,7 +1,5 @@
 package dev.earshot.verifier.report;
 
-import dev.earshot.specs.api.Internal;
-import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -31,14 +29,12 @@ public final class Reports {
     /** The exit codes, the worst first. */
     private static final List<Integer> CODES = List.of(4, 1, 3, 2, 0);
 
-    private final List<Assessment> assessments;
     private final List<Report> reports;
     private final Sources sources;
     private final Replays replays;
 
-    private Reports(List<Assessment> assessments, Sources sources, Replays replays) {
-        this.assessments = List.copyOf(assessments);
-        this.reports = assessments.stream().map(Assessment::report).toList();
+    private Reports(List<Report> reports, Sources sources, Replays replays) {
+        this.reports = List.copyOf(reports);
         this.sources = sources;
         this.replays = replays;
     }
@@ -49,21 +45,10 @@ public final class Reports {
      * @throws IllegalArgumentException if there is none, since verifying nothing must not look like success
      */
     public static Reports of(List<Report> reports) {
-        return assessed(
-                reports.stream().map(it -> new Assessment(it, List.of())).toList());
-    }
-
-    /**
-     * The same, with what their termination claims need of a real network.
-     *
-     * @hidden
-     */
-    @Internal
-    public static Reports assessed(List<Assessment> assessments) {
-        if (assessments.isEmpty()) {
+        if (reports.isEmpty()) {
             throw new IllegalArgumentException("no report to write: nothing was verified");
         }
-        return new Reports(assessments, Sources.none(), Replays.none());
+        return new Reports(reports, Sources.none(), Replays.none());
     }
 
     /**
@@ -73,17 +58,17 @@ public final class Reports {
      * @throws UncheckedIOException if the folder cannot be read
      */
     public Reports sourcesIn(Path root) {
-        return new Reports(assessments, Sources.in(root), replays);
+        return new Reports(reports, Sources.in(root), replays);
     }
 
     /** The same where several modules may have a file: the one nearest to these places, in their order, is meant. */
     public Reports sourcesIn(Path root, List<Path> near) {
-        return new Reports(assessments, Sources.in(root, near), replays);
+        return new Reports(reports, Sources.in(root, near), replays);
     }
 
     /** Tells how to run counterexamples again. */
     public Reports replayedBy(Replays stored) {
-        return new Reports(assessments, sources, stored);
+        return new Reports(reports, sources, stored);
     }
 
     List<Report> all() {
@@ -95,14 +80,6 @@ public final class Reports {
         return reports.stream()
                 .sorted(Comparator.comparingInt(report -> CODES.indexOf(report.exitCode())))
                 .toList();
-    }
-
-    /** The assessment that holds this report, which is one of {@link #all}. */
-    Assessment assessment(Report report) {
-        return assessments.stream()
-                .filter(it -> it.report() == report)
-                .findFirst()
-                .orElseThrow();
     }
 
     Sources sources() {

@@ -50,7 +50,7 @@ final class SarifReport {
         SarifReport sarif = new SarifReport(reports);
         for (Report report : reports.worstFirst()) {
             sarif.add(report);
-            reports.assessment(report).liveness().forEach(liveness -> sarif.add(report, liveness));
+            Accounting.liveness(report).forEach(liveness -> sarif.add(report, liveness));
         }
         ObjectNode root = JsonTrees.object().put("$schema", SCHEMA).put("version", "2.1.0");
         ObjectNode run = root.putArray("runs").addObject();

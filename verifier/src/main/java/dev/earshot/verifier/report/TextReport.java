@@ -2,7 +2,7 @@ package dev.earshot.verifier.report;
 
 import dev.earshot.specs.account.Outcome;
 import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Assessment;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -32,12 +32,11 @@ final class TextReport {
     /** The causes of a failure, then a line for each claim. */
     static String summary(Reports reports) {
         return reports.all().stream()
-                .map(report -> summary(reports.assessment(report), reports.replays()))
+                .map(report -> summary(report, reports.replays()))
                 .collect(Collectors.joining("\n"));
     }
 
-    private static String summary(Assessment assessment, Replays replays) {
-        Report report = assessment.report();
+    private static String summary(Report report, Replays replays) {
         Causes causes = Causes.of(report);
         StringBuilder text = opening(report);
         if (!causes.causes().isEmpty()) {
@@ -52,7 +51,7 @@ final class TextReport {
                                 > 1)) {
             notes.add("earshot verify --obligations lists every obligation, and explains each that fails");
         }
-        return closing(text, assessment, notes);
+        return closing(text, report, notes);
     }
 
     /**
@@ -126,7 +125,7 @@ final class TextReport {
 
     static String render(Reports reports) {
         return reports.all().stream()
-                .map(report -> protocol(reports.assessment(report), reports.replays()))
+                .map(report -> protocol(report, reports.replays()))
                 .collect(Collectors.joining("\n"));
     }
 
@@ -141,8 +140,7 @@ final class TextReport {
         return text;
     }
 
-    private static String protocol(Assessment assessment, Replays replays) {
-        Report report = assessment.report();
+    private static String protocol(Report report, Replays replays) {
         StringBuilder text = opening(report);
         claims(report).forEach(line -> text.append(line).append('\n'));
         for (ClaimReport claim : Causes.of(report).claims()) {
@@ -151,17 +149,15 @@ final class TextReport {
                 text.append('\n').append(explanation);
             }
         }
-        return closing(text, assessment, report.notes());
+        return closing(text, report, report.notes());
     }
 
-    private static String closing(StringBuilder text, Assessment assessment, List<String> notes) {
-        Report report = assessment.report();
-        if (!assessment.liveness().isEmpty()) {
+    private static String closing(StringBuilder text, Report report, List<String> notes) {
+        List<Liveness> liveness = Accounting.liveness(report);
+        if (!liveness.isEmpty()) {
             text.append('\n');
-            assessment
-                    .liveness()
-                    .forEach(each ->
-                            each.lines().forEach(line -> text.append(line).append('\n')));
+            liveness.forEach(
+                    each -> each.lines().forEach(line -> text.append(line).append('\n')));
         }
         if (!report.inferred().isEmpty()) {
             text.append("\ninferred; paste this into specify, and it is not searched again:\n");

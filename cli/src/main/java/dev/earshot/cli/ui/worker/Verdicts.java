@@ -10,7 +10,6 @@ import dev.earshot.cli.verify.VerifyCommand;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Accounting;
-import dev.earshot.verifier.Assessment;
 import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
@@ -21,7 +20,6 @@ import dev.earshot.verifier.diagnosis.Diagnosis;
 import dev.earshot.verifier.store.ProofStore;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -64,14 +62,13 @@ final class Verdicts {
         if (store == null) {
             store = VerifyCommand.store(console);
         }
-        Assessment assessment = new Verifier(
+        Report report = new Verifier(
                         Options.seeded(0).validating(CASES),
                         new InferenceProgress(),
                         SourceFolders.reader(console.directory()),
                         store)
                 .inferring(Boolean.parseBoolean(form.text("infer")))
-                .assess(protocol, Set.of());
-        Report report = assessment.report();
+                .verify(protocol);
         List<Draft> runs = new ArrayList<>();
         List<Json> claims = new ArrayList<>();
         boolean claimsNothing = Accounting.claimsNothing(report);
@@ -85,7 +82,9 @@ final class Verdicts {
                     .and("kind", claim.kind())
                     .and("strength", verdict.strength() + (rounds.isEmpty() ? "" : ", " + rounds))
                     .and("holdsIf", claim.holdsIf())
-                    .and("progress", assessment.of(claim).map(Liveness::remarks).orElse(List.of()))
+                    .and(
+                            "progress",
+                            Liveness.of(report, claim).map(Liveness::remarks).orElse(List.of()))
                     .and("diagnosis", claim.diagnosis().map(Diagnosis::lines).orElse(List.of()))
                     .and("holds", verdict instanceof Verdict.Proved || verdict instanceof Verdict.Witnessed);
             Trace run = null;
@@ -116,7 +115,7 @@ final class Verdicts {
                         .and("refusals", refusals)
                         .and(
                                 "warnings",
-                                assessment.warnings().stream()
+                                Liveness.warningsOf(report).stream()
                                         .map(Liveness.Warning::line)
                                         .toList())
                         .and("inferred", report.inferred())
