@@ -116,7 +116,7 @@ record Demands(List<Quorum> quorums, boolean needsCoordinator, List<Condition> o
             Term simple = simplified(condition.formula());
             Optional<Quorum> quorum = Quorum.of(simple);
             List<Term> led = condition.isOfGoodRound() ? leader : List.of();
-            if (simple == Literal.TRUE || quorum.isPresent()) {
+            if (simple.equals(Literal.TRUE) || quorum.isPresent()) {
                 quorum.ifPresent(quorums::add);
                 implied.add(condition.formula());
                 continue;
@@ -187,7 +187,7 @@ record Demands(List<Quorum> quorums, boolean needsCoordinator, List<Condition> o
         }
         List<Labelled> given = premises.constants();
         given.add(new Labelled("the live processes", LiveSet.byCount(Terms.and(known))));
-        return goal == Literal.TRUE
+        return goal.equals(Literal.TRUE)
                 || prover.glance(new Sequent("tolerance", given, new Labelled("the conditions", goal)))
                         instanceof Outcome.Proved;
     }

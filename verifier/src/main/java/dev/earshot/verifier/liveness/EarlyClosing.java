@@ -185,7 +185,8 @@ final class EarlyClosing {
                     Layout.Update update = sent.get(function);
                     return update != null
                             ? update.at(arguments)
-                            : Terms.apply(function == Vocabulary.SAFELY_HEARD ? Vocabulary.HEARD : function, arguments);
+                            : Terms.apply(
+                                    function.equals(Vocabulary.SAFELY_HEARD) ? Vocabulary.HEARD : function, arguments);
                 }));
         return new Sequent(
                 sequent.name(), sequent.hypotheses().stream().map(change).toList(), change.apply(sequent.goal()));

@@ -38,7 +38,7 @@ final class LiveSet {
     static Term heardByAll(Term term) {
         return Rewriting.replace(
                 term,
-                (function, arguments) -> function == Vocabulary.HEARD || function == Vocabulary.SAFELY_HEARD
+                (function, arguments) -> function.equals(Vocabulary.HEARD) || function.equals(Vocabulary.SAFELY_HEARD)
                         ? has(arguments.get(1))
                         : Terms.apply(function, arguments));
     }
@@ -57,11 +57,11 @@ final class LiveSet {
     }
 
     private static Term bySize(Bind bind) {
-        if (bind.variables().size() != 1 || bind.variable().sort() != Sort.PID) {
+        if (bind.variables().size() != 1 || !bind.variable().sort().equals(Sort.PID)) {
             return bind;
         }
-        boolean isOfLive = bind.body() == has(bind.variable());
-        if (!isOfLive && bind.body() != Terms.not(has(bind.variable()))) {
+        boolean isOfLive = bind.body().equals(has(bind.variable()));
+        if (!isOfLive && !bind.body().equals(Terms.not(has(bind.variable())))) {
             return bind;
         }
         return switch (bind.binder()) {
@@ -78,22 +78,22 @@ final class LiveSet {
     }
 
     static Term withSize(Term term, Term size) {
-        return Rewriting.rewrite(term, part -> part == size() ? size : part);
+        return Rewriting.rewrite(term, part -> part.equals(size()) ? size : part);
     }
 
     /** The conjuncts of a formula; none if it is true. */
     static List<Term> conjuncts(Term formula) {
-        return formula == Literal.TRUE ? List.of() : formula.operands(Operator.AND);
+        return formula.equals(Literal.TRUE) ? List.of() : formula.operands(Operator.AND);
     }
 
     /** Whether the term is the same in every round of a run: it mentions only n, parameters and who is live. */
     static boolean isConstant(Term term) {
         return Rewriting.functions(term).stream()
-                .allMatch(it -> it == LIVE
-                        || it == SIZE
+                .allMatch(it -> it.equals(LIVE)
+                        || it.equals(SIZE)
                         || it.role() == Role.COORDINATOR
                         || it.role() == Role.RING
-                        || (it.role() == Role.PARAMETER && it != Vocabulary.PHASE));
+                        || (it.role() == Role.PARAMETER && !it.equals(Vocabulary.PHASE)));
     }
 
     /** Whether the formula says that the process whose turn it is in this phase, or a fixed number later, is live. */

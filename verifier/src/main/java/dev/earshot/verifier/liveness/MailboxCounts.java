@@ -45,12 +45,12 @@ final class MailboxCounts {
         for (Term part : parts.size() > 1 ? parts : List.<Term>of()) {
             if (part instanceof Apply heard
                     && heard.is(Vocabulary.HEARD)
-                    && heard.argument(1) == q
+                    && heard.argument(1).equals(q)
                     && !heard.argument(0).free().contains(q)) {
                 Term whole = Terms.count(
                         q,
                         Terms.and(parts.stream()
-                                .map(it -> it == heard ? LiveSet.has(q) : it)
+                                .map(it -> it.equals(heard) ? LiveSet.has(q) : it)
                                 .toList()));
                 Term hearsAll = Terms.eq(Terms.count(q, heard), Terms.count(q, LiveSet.has(q)));
                 lemmas.add(Terms.forAll(

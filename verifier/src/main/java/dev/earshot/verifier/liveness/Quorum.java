@@ -24,7 +24,8 @@ record Quorum(long factor, Term least) {
         if (!(formula instanceof Apply it) || !formula.free().isEmpty() || !LiveSet.isConstant(formula)) {
             return Optional.empty();
         }
-        if (formula == Terms.eq(LiveSet.size(), Terms.n()) || formula == Terms.eq(Terms.n(), LiveSet.size())) {
+        if (formula.equals(Terms.eq(LiveSet.size(), Terms.n()))
+                || formula.equals(Terms.eq(Terms.n(), LiveSet.size()))) {
             return Optional.of(new Quorum(1, Terms.n()));
         }
         return it.is(Operator.LE) || it.is(Operator.LT)
@@ -49,7 +50,8 @@ record Quorum(long factor, Term least) {
         return isPlain
                         && Terms.sub(LiveSet.withSize(sum, Terms.integer(1)), rest) instanceof Literal factor
                         && factor.value() > 0
-                        && Terms.sub(Terms.sub(sum, rest), Terms.mul(factor, LiveSet.size())) == Terms.integer(0)
+                        && Terms.sub(Terms.sub(sum, rest), Terms.mul(factor, LiveSet.size()))
+                                .equals(Terms.integer(0))
                 ? Optional.of(new Quorum(factor.value(), Terms.mul(-1, rest)))
                 : Optional.empty();
     }

@@ -9,8 +9,8 @@ import dev.earshot.verifier.report.Causes.Consequence;
 import java.util.List;
 
 /**
- * Workflow commands of GitHub Actions: {@code ::error} for what is wrong, {@code ::warning} for what is undecided or closes too early, and
- * {@code ::notice} for the claims that fail only because of these.
+ * Workflow commands of GitHub Actions: {@code ::error} for what is wrong, {@code ::warning} for what is undecided or
+ * closes too early, and {@code ::notice} for the claims that fail only because of these.
  */
 final class Annotations {
     private Annotations() {}

@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * SARIF 2.1.0: one result for each refusal and each cause of a failure, then one for each group of consequences and each warning. Claims
- * that hold are not results, since viewers show every result as a problem. They are notifications, with the conditions
- * under which they hold, and so is each consequence.
+ * SARIF 2.1.0: one result for each refusal and each cause of a failure, then one for each group of consequences and each
+ * warning. Claims that hold are not results, since viewers show every result as a problem. They are notifications, with
+ * the conditions under which they hold, and so is each consequence.
  *
  * <p>Source: OASIS, "Static Analysis Results Interchange Format (SARIF) Version 2.1.0", 2020.
  */
