@@ -4,6 +4,8 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.loading.LooseSpecifications;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.parameters.SmallestParameters;
+import dev.earshot.verifier.Liveness;
+import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Verifier;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -22,13 +24,19 @@ import org.junit.jupiter.api.DynamicTest;
  *
  * <p>Where no verifier is given, it is {@link Verifier#Verifier()}, which proves everything anew. It
  * {@linkplain Verifier#inferring infers} missing invariants, unless the system property {@code earshot.noInfer} is
- * {@code true}.
+ * {@code true}. If the {@code enough} of a round can close it before it is good, a warning goes to {@code System.err};
+ * it fails no test.
  */
 public final class Earshot {
     private Earshot() {}
 
     private static ProtocolVerifier usual() {
         return new Verifier().inferring(!Boolean.getBoolean("earshot.noInfer"))::verify;
+    }
+
+    private static Report warned(Report report) {
+        Liveness.warningsOf(report).forEach(warning -> System.err.println(warning.line()));
+        return report;
     }
 
     /**
@@ -55,14 +63,14 @@ public final class Earshot {
         Protocol<?> protocol =
                 Protocol.of(type, SmallestParameters.of(type, Map.of()).orElse(Map.of()));
         LooseSpecifications.refuse(type, protocol.spec());
-        return Verification.of(verifier.verify(protocol), TraceFiles.ofClass(protocol));
+        return Verification.of(warned(verifier.verify(protocol)), TraceFiles.ofClass(protocol));
     }
 
     /** Verifies the protocol whose processes the supplier creates, with the given verifier. */
     public static <P extends RoundProcess<?, ?>> Verification verify(ProtocolVerifier verifier, Supplier<P> maker) {
         Protocol<P> protocol = Protocol.of(maker);
         LooseSpecifications.refuse(protocol.type(), protocol.spec());
-        return Verification.of(verifier.verify(protocol), TraceFiles.ofMaker(protocol));
+        return Verification.of(warned(verifier.verify(protocol)), TraceFiles.ofMaker(protocol));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -39,6 +40,7 @@ final class HtmlProtocol {
         page.close().line();
         refusals();
         causes.causes().forEach(this::findings);
+        Liveness.warningsOf(report).forEach(this::warning);
         if (!report.claims().isEmpty()) {
             claims();
         }
@@ -83,6 +85,17 @@ final class HtmlProtocol {
         }
     }
 
+    private void warning(Liveness.Warning warning) {
+        String css = HtmlReport.css(VerdictKind.UNKNOWN);
+        page.open("article", "class", "finding " + css).line();
+        page.open("h3").element("span", "Warning", "class", "badge " + css);
+        page.text(" Round " + warning.round() + " can close too early").close();
+        page.open("p", "class", "muted")
+                .element("code", warning.where().toString())
+                .close();
+        page.element("p", warning.text()).close().line();
+    }
+
     private void claims() {
         String label = "Claims of " + report.protocol();
         page.open("div", "class", "scroll", "tabindex", "0", "role", "region", "aria-label", label)
@@ -114,6 +127,9 @@ final class HtmlProtocol {
         if (!limits.isEmpty()) {
             page.element("span", limits, "class", "condition");
         }
+        Liveness.of(report, claim).stream()
+                .flatMap(liveness -> liveness.remarks().stream())
+                .forEach(remark -> page.element("span", remark, "class", "condition"));
         consequence.ifPresent(it -> page.element("span", it.reason(), "class", "condition"));
         page.close().close().line();
     }

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.report;
 
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.report.TestSuite.Case;
@@ -69,7 +70,10 @@ final class JunitReport {
         String limits = TextReport.limits(report, claim);
         String conditions = limits.isEmpty() ? "" : ", " + limits;
         String output = claim.verdict().strength() + "   " + claim.kind() + "   " + claim.where() + conditions + "\n"
-                + TextReport.obligations(claim) + "\n";
+                + TextReport.obligations(claim) + "\n"
+                + Liveness.of(report, claim)
+                        .map(it -> String.join("\n", it.lines()) + "\n")
+                        .orElse("");
         return new Case(claim.name(), TextReport.time(claim), problem, output);
     }
 }

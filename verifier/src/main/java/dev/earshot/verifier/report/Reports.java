@@ -162,8 +162,8 @@ public final class Reports {
     }
 
     /**
-     * Workflow commands that make GitHub show, at the lines concerned, what does not hold; one in each line, an empty
-     * string if everything holds.
+     * Workflow commands that make GitHub show, at the lines concerned, what does not hold, and the warnings; one in
+     * each line, an empty string if there is neither.
      */
     public String annotations() {
         return Annotations.render(this);

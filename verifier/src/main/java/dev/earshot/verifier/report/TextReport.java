@@ -2,6 +2,7 @@ package dev.earshot.verifier.report;
 
 import dev.earshot.specs.account.Outcome;
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
 import dev.earshot.verifier.Report.ObligationReport;
@@ -152,6 +153,12 @@ final class TextReport {
     }
 
     private static String closing(StringBuilder text, Report report, List<String> notes) {
+        List<Liveness> liveness = Accounting.liveness(report);
+        if (!liveness.isEmpty()) {
+            text.append('\n');
+            liveness.forEach(
+                    each -> each.lines().forEach(line -> text.append(line).append('\n')));
+        }
         if (!report.inferred().isEmpty()) {
             text.append("\ninferred; paste this into specify, and it is not searched again:\n");
             report.inferred().forEach(statement -> text.append(statement.indent(4)));

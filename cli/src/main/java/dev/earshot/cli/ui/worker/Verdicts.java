@@ -10,6 +10,7 @@ import dev.earshot.cli.verify.VerifyCommand;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Accounting;
+import dev.earshot.verifier.Liveness;
 import dev.earshot.verifier.Options;
 import dev.earshot.verifier.Progress;
 import dev.earshot.verifier.Report;
@@ -81,6 +82,9 @@ final class Verdicts {
                     .and("kind", claim.kind())
                     .and("strength", verdict.strength() + (rounds.isEmpty() ? "" : ", " + rounds))
                     .and("holdsIf", claim.holdsIf())
+                    .and(
+                            "progress",
+                            Liveness.of(report, claim).map(Liveness::remarks).orElse(List.of()))
                     .and("diagnosis", claim.diagnosis().map(Diagnosis::lines).orElse(List.of()))
                     .and("holds", verdict instanceof Verdict.Proved || verdict instanceof Verdict.Witnessed);
             Trace run = null;
@@ -109,6 +113,11 @@ final class Verdicts {
         return new Done(
                 Json.of("claims", claims)
                         .and("refusals", refusals)
+                        .and(
+                                "warnings",
+                                Liveness.warningsOf(report).stream()
+                                        .map(Liveness.Warning::line)
+                                        .toList())
                         .and("inferred", report.inferred())
                         .toString(),
                 runs);
