@@ -74,7 +74,7 @@ class WorstCommandTest {
             delimiter = '|',
             value = {
                 "--crash p0 | --worst chooses --crash itself; leave it out, or give none to search without it",
-                "--delay uniform(1ms,9ms) | --delay is 'uniform(1ms, 9ms)': with --worst it is the longest delay, one time such as 40ms",
+                "--delay uniform(1ms,9ms) | --delay is 'uniform(1ms,9ms)': with --worst it is the longest delay, one time such as 40ms",
                 "--delay 10us | the longest delay is at least 40us; raise --delay",
                 "--n 17 | the search is for at most 16 processes; lower --n",
                 "--shard 0/2 | --shard cannot be used with --worst; leave it out"

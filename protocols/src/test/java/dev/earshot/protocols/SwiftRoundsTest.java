@@ -80,11 +80,15 @@ class SwiftRoundsTest {
                 .findFirst()
                 .orElseThrow();
 
-        assertThat(timingOut(PATIENT))
+        List<String> waiting = timingOut(PATIENT);
+
+        assertThat(waiting)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(manual.split("\\W+"))
                         .filter(Catalog.names()::contains)
-                        .toList())
-                .isEqualTo(timingOut(PATIENT.withCatchUp(CatchUp.never())));
+                        .toList());
+        // only a timed round closes early when all have said that they send nothing
+        assertThat(timingOut(PATIENT.withCatchUp(CatchUp.never())))
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(waiting.stream(), Stream.of("ThreePhaseCommit")).toList());
         assertThat(timingOut(PATIENT.withCatchUp(CatchUp.onFirst()))).contains("Paxos", "NewAlgorithm");
     }
 

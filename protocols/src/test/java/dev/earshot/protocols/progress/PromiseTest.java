@@ -147,7 +147,6 @@ class PromiseTest {
                 "5|48|100ms",
                 "5|960|elastic(100ms, 2, 2s)",
                 "4|960|backoff(100ms, 2, 2s)",
-                "4|960|backoff(100ms, 2, 2s, 0.5)",
                 "4|960|linear(100ms, 200ms, 2s)",
                 "4|960|phases(100ms, 200ms, 2s)",
                 "4|960|adaptive(1ms, 2s)",
@@ -156,6 +155,13 @@ class PromiseTest {
             })
     void it_is_kept_with_each_policy_whose_cap_is_twice_the_delay(int n, int boundMillis, String timeout) {
         check(n, boundMillis, 400, timeout);
+    }
+
+    @Tag("heavy")
+    @Test
+    void a_backoff_that_decays_gives_it_up_as_the_manual_says() {
+        assertThat(search(4, 960, 400, "timeout: backoff(100ms, 2, 2s, 0.5)", "limit: 600s").fate().kind())
+                .isEqualTo(Fate.Kind.STALLED);
     }
 
     @Tag("medium")
