@@ -16,6 +16,7 @@ import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Premises;
 import dev.earshot.verifier.reduction.MailboxAxioms;
 import dev.earshot.verifier.reduction.Tier;
+import dev.earshot.verifier.reduction.encoding.Feature;
 import dev.earshot.verifier.smt.Outcome;
 import dev.earshot.verifier.smt.ProofSearch;
 import dev.earshot.verifier.smt.Prover;
@@ -47,14 +48,23 @@ import java.util.function.UnaryOperator;
  * uniform, but a process that closes early has seen the value that the others take.
  */
 final class EarlyClosing {
-    /** The largest group in which a case is searched. */
-    private static final int LARGEST = 7;
-
     /** No larger group is searched once the smaller ones have taken this effort. */
     private static final long SEARCHES = 1_500_000;
 
-    /** For the rounds that the first strategies leave open: three tenths of a usual attempt. */
-    private static final Strategy SECOND = new Strategy(
+    /** Bounds what a mailbox counts by what its senders hold. Rounds that compare counts need that, and no invariant. */
+    private static final Strategy BY_SENDERS = new Strategy(
+            Strategy.Stage.FIRST,
+            Tier.SENDERS,
+            Strategy.preset(Tier.SENDERS)
+                    .with(Feature.GUARDS, Feature.TALLIES, Feature.PROGRESSIONS, Feature.SUBGROUPS),
+            Strategy.Premises.ALL,
+            Strategy.Cases.SPLIT,
+            Form.NORMAL,
+            Scope.ANY,
+            2);
+
+    /** For what the others leave open, such as a majority of the messages that only a coordinator sends. */
+    private static final Strategy LAST = new Strategy(
             Strategy.Stage.FIRST,
             Tier.LEAN,
             Strategy.preset(Tier.LEAN),
@@ -128,27 +138,32 @@ final class EarlyClosing {
                         : Literal.TRUE);
     }
 
-    /** Whether a proof for all n is found, by the cheapest attempt first. */
-    boolean isProved(Prover prover) {
-        if (prover.glance(unaltered(sequent(premises.constants(), "the round is good", when))) instanceof Outcome.Proved
-                || prover.glance(MailboxCounts.added(unaltered(works(premises.stepping(round)))))
-                        instanceof Outcome.Proved) {
-            return true;
-        }
+    /** Whether the round is proved, for all n, to satisfy its {@code when}. */
+    boolean isGood(Prover prover) {
+        return prover.glance(unaltered(sequent(premises.constants(), "the round is good", when)))
+                instanceof Outcome.Proved;
+    }
+
+    /** Whether the round is proved, for all n, to reach its {@code then}. */
+    boolean reachesGoal(Prover prover) {
         List<Labelled> withoutInvariants = premises.constants();
         withoutInvariants.addAll(premises.environment(round));
         withoutInvariants.add(premises.relationOf(round));
-        Sequent works = MailboxCounts.added(unaltered(works(withoutInvariants)));
-        return new ProofSearch.Goal(prover, works, List.of(SECOND)).glance().isPresent();
+        Sequent bare = MailboxCounts.added(unaltered(works(withoutInvariants)));
+        return new ProofSearch.Goal(prover, bare, List.of(BY_SENDERS)).glance().isPresent()
+                || prover.glance(MailboxCounts.added(unaltered(works(premises.stepping(round)))))
+                        instanceof Outcome.Proved
+                || new ProofSearch.Goal(prover, bare, List.of(LAST)).glance().isPresent();
     }
 
     /** A small case in which the round closes early, and the real code then misses the goal of the good round. */
-    Optional<EarlyCase> smallCase(Prover prover, BiFunction<Obligation, Structure, Execution> execute) {
+    Optional<EarlyCase> smallCase(
+            Prover prover, int least, int largest, BiFunction<Obligation, Structure, Execution> execute) {
         Sequent works = works(premises.stepping(round));
         Obligation step = new Obligation(
                 Obligation.Kind.LINK, chain.name(), works.name(), then.where(), round, List.of(works), List.of());
         long effort = 0;
-        for (int n = 2; n <= LARGEST && effort < SEARCHES; n++) {
+        for (int n = least; n <= largest && effort < SEARCHES; n++) {
             SearchResult result = prover.refute(works, n);
             effort += result.effort();
             if (result instanceof SearchResult.Found found

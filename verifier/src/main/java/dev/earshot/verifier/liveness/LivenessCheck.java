@@ -26,6 +26,12 @@ public final class LivenessCheck {
     /** The effort for one search for a small case. */
     private static final Effort SEARCH = new Effort(1_000_000, 1_000_000);
 
+    /** Groups up to this size are searched before the harder proof: that is cheaper than a proof that fails. */
+    private static final int SMALL = 4;
+
+    /** The largest group in which a case is searched. */
+    private static final int LARGEST = 7;
+
     private final TransitionSystem system;
     private final List<ClosingRule> rules;
 
@@ -89,12 +95,17 @@ public final class LivenessCheck {
                 continue;
             }
             EarlyClosing closing = new EarlyClosing(system, premises, chain, link, rule, demands.quorums());
-            if (!closing.isProved(prover)) {
-                Optional<EarlyCase> early = closing.smallCase(prover, execute);
-                doubt = Optional.of(new Doubt(index, early));
-                if (early.isPresent()) {
-                    break;
-                }
+            if (closing.isGood(prover)) {
+                continue;
+            }
+            Optional<EarlyCase> early = closing.smallCase(prover, 2, SMALL, execute);
+            if (early.isEmpty() && closing.reachesGoal(prover)) {
+                continue;
+            }
+            early = early.or(() -> closing.smallCase(prover, SMALL + 1, LARGEST, execute));
+            doubt = Optional.of(new Doubt(index, early));
+            if (early.isPresent()) {
+                break;
             }
         }
         return doubt;
