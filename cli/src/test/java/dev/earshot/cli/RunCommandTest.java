@@ -210,7 +210,7 @@ class RunCommandTest {
         assertThat(ran.out())
                 .contains(
                         "  undecided: 1 instance had no decision of every process in time\n    it ended with p0 in round ")
-                .contains("they come once the faults have ended, so try a longer --limit\n")
+                .contains("if the faults of --loss 1 end, try a longer --limit\n")
                 .contains("RESULT instances=1 decided=0 undecided=1 refuted=0 rounds=0 ");
         assertThat(ran.exit()).isEqualTo(2);
     }

@@ -115,8 +115,8 @@ class SimulateCommandTest {
         Ran ran = Ran.in(folder, "run", "LastVoting", "--n", "3", "--journal", "1ms");
 
         assertThat(ran.err())
-                .isEqualTo("error: --journal is for virtual time only; use earshot simulate, or leave it out: with"
-                        + " --processes, each process has a real journal\n");
+                .isEqualTo("error: --journal is for virtual time only; use earshot simulate, or give --processes in its"
+                        + " place, so that each process has a real journal\n");
     }
 
     @Tag("medium")

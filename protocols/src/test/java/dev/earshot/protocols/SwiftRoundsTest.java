@@ -88,7 +88,8 @@ class SwiftRoundsTest {
                         .toList());
         // only a timed round closes early when all have said that they send nothing
         assertThat(timingOut(PATIENT.withCatchUp(CatchUp.never())))
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(waiting.stream(), Stream.of("ThreePhaseCommit")).toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.concat(waiting.stream(), Stream.of("ThreePhaseCommit"))
+                        .toList());
         assertThat(timingOut(PATIENT.withCatchUp(CatchUp.onFirst()))).contains("Paxos", "NewAlgorithm");
     }
 

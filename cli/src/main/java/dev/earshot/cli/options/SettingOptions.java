@@ -75,9 +75,8 @@ public final class SettingOptions {
             OptionSpec option = spec.findOption("--" + key.word());
             String text = option == null ? key.byDefault() : option.getValue();
             if (isRefused(spec, key) && !text.equals(key.byDefault())) {
-                throw new InputException(
-                        "--" + key.word() + " is for virtual time only; use earshot simulate, or leave it"
-                                + " out: with --processes, each process has a real journal");
+                throw new InputException("--" + key.word() + " is for virtual time only; use earshot simulate, or give"
+                        + " --processes in its place, so that each process has a real journal");
             }
             entries.add(entry(key, text));
         }

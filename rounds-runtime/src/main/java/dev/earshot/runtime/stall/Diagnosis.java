@@ -5,6 +5,7 @@ import dev.earshot.runtime.experiment.Key;
 import dev.earshot.runtime.experiment.Parameters;
 import dev.earshot.runtime.experiment.Setting;
 import dev.earshot.runtime.faults.Delay;
+import dev.earshot.runtime.faults.Incident;
 import dev.earshot.runtime.monitor.RunRecord;
 import dev.earshot.runtime.notation.UserClass;
 import dev.earshot.runtime.policy.Timeouts;
@@ -77,20 +78,59 @@ public final class Diagnosis {
         } catch (StepException e) {
             lines.add("its good rounds could not be looked for: " + e.getMessage());
         }
+        crashes(setting, PidSet.all(record.n()).minus(live)).ifPresent(lines::add);
         if (!new PerfectRounds<>(protocol).wouldFinish(record, live)) {
             lines.add(
                     "the algorithm itself blocks: " + PerfectRounds.PHASES * (record.n() + 1) + " more phases in which "
-                            + Outage.names(live) + " hear each other would give them no result either");
+                            + Outage.names(live) + " hear each other would give them no result either"
+                            + (live.size() < record.n() ? "; verify says how many crashes it tolerates" : ""));
             return lines;
         }
-        List<String> causes = Stream.concat(slowLink(setting, live).stream(), givenUp(setting).stream())
+        List<String> causes = Stream.of(slowLink(setting, live), givenUp(setting), faults(setting))
+                .flatMap(Optional::stream)
                 .toList();
         lines.addAll(causes);
         if (causes.isEmpty()) {
-            lines.add("rounds in which all live processes hear each other would give a result; they come once"
-                    + " the faults have ended, so try a longer --limit");
+            lines.add("timed rounds would give a result, and begin after ten timeouts; try a longer --limit, and"
+                    + " see whether verify warns of an enough() that closes too early");
         }
         return lines;
+    }
+
+    private static Optional<String> crashes(Setting setting, PidSet down) {
+        boolean restartedInVain = setting.parameters().sync().isEmpty()
+                && setting.parameters().draw(0).incidents().stream()
+                        .anyMatch(it -> it instanceof Incident.Restart restart && down.contains(restart.process()));
+        return down.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Outage.names(down) + " had crashed"
+                        + (restartedInVain
+                                ? "; a process that restarts without a journal cannot rejoin the instance"
+                                : ""));
+    }
+
+    private static Optional<String> faults(Setting setting) {
+        return given(
+                        setting,
+                        Key.LOSS,
+                        Key.LATER_LOSS,
+                        Key.PARTITION,
+                        Key.PAUSE,
+                        Key.ADVERSARY,
+                        Key.BANDWIDTH,
+                        Key.COMPUTE)
+                .map(it ->
+                        "rounds in which all live processes hear each other would give a result, but are promised only"
+                                + " once no message is lost or late; if the faults of " + it
+                                + " end, try a longer --limit");
+    }
+
+    /** Those of the keys that do not have their default, as options. */
+    private static Optional<String> given(Setting setting, Key... keys) {
+        return Stream.of(keys)
+                .filter(key -> !key.byDefault().equals(setting.texts().get(key)))
+                .map(key -> "--" + key.word() + " " + setting.texts().get(key))
+                .reduce((one, other) -> one + " and " + other);
     }
 
     private static boolean lacksResult(RunRecord.OfProcess it) {
@@ -124,8 +164,8 @@ public final class Diagnosis {
                 long delay = from.equals(to) ? 0 : median(it.network().links().between(from.index(), to.index()));
                 if (delay >= largest / 2) {
                     return Optional.of("messages from " + from + " to " + to + " take about " + millis(delay)
-                            + ", and progress needs less than half of the largest timeout, " + millis(largest)
-                            + "; raise that with --timeout");
+                            + ", and the largest timeout is " + millis(largest)
+                            + "; progress needs more than twice the delay, so raise --timeout");
                 }
             }
         }
@@ -146,13 +186,12 @@ public final class Diagnosis {
 
     private static Optional<String> givenUp(Setting setting) {
         Parameters it = setting.parameters();
-        if (Regime.of(it.protocol(), it.n(), it.policy()).timing() != Regime.Timing.NEVER) {
-            return Optional.empty();
+        Optional<String> options = Optional.empty();
+        if (Regime.of(it.protocol(), it.n(), it.policy()).timing() == Regime.Timing.NEVER) {
+            options = given(setting, Key.CLOSE, Key.CATCH_UP, Key.SYNCHRONISER, Key.RULES);
+        } else if ("never".equals(setting.texts().get(Key.TIMEOUT))) {
+            options = given(setting, Key.TIMEOUT);
         }
-        return Optional.of(Stream.of(Key.CLOSE, Key.CATCH_UP, Key.SYNCHRONISER, Key.RULES)
-                .filter(key -> !key.byDefault().equals(setting.texts().get(key)))
-                .map(key -> "--" + key.word() + " " + setting.texts().get(key))
-                .collect(Collectors.joining(
-                        " and ", "with ", ", there are no timed rounds to fall back on; try the default")));
+        return options.map(text -> "with " + text + ", there are no timed rounds to fall back on; try the default");
     }
 }

@@ -105,7 +105,7 @@ final class MissedRounds<P extends RoundProcess<?, ?>> {
                         + unmet() + " in "
                         + (misses.size() == 1 ? "the one round" : "any of the " + misses.size() + " rounds")
                         + " that could have been it",
-                "there, " + closings());
+                "in those rounds, " + closings());
     }
 
     private String unmet() {
@@ -127,7 +127,7 @@ final class MissedRounds<P extends RoundProcess<?, ?>> {
         IntSummaryStatistics heard =
                 closed.stream().mapToInt(it -> it.heardOf().size()).summaryStatistics();
         return "processes heard " + heard.getMin() + (heard.getMin() == heard.getMax() ? "" : " to " + heard.getMax())
-                + " of " + record.n() + ", and closed " + count(closed, Cause.ENOUGH) + " with enough heard, "
+                + " of " + record.n() + "; they closed " + count(closed, Cause.ENOUGH) + " times with enough heard, "
                 + count(closed, Cause.TIMEOUT) + " by timeout, " + count(closed, Cause.CATCH_UP) + " to catch up";
     }
 

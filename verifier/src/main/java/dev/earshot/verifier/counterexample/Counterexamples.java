@@ -9,6 +9,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.StateClaim;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Content;
 import dev.earshot.specs.lockstep.GlobalState;
@@ -58,11 +59,28 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
 
     private final Loader<P> loader;
     private final TransitionSystem system;
+    private final boolean hasInferredGoals;
 
     /** Executes models of this system, which was read from what the loader loads. */
     public Counterexamples(Loader<P> loader, TransitionSystem system) {
+        this(loader, system, false);
+    }
+
+    private Counterexamples(Loader<P> loader, TransitionSystem system, boolean hasInferredGoals) {
         this.loader = loader;
         this.system = system;
+        this.hasInferredGoals = hasInferredGoals;
+    }
+
+    /**
+     * For a system whose good rounds have inferred goals. These have no Java to evaluate, so a model that refutes one is
+     * reproduced if the real code reaches the model's state. Its trace has no violation.
+     *
+     * @hidden
+     */
+    @Internal
+    public Counterexamples<P> withInferredGoals() {
+        return new Counterexamples<>(loader, system, true);
     }
 
     /**
@@ -234,7 +252,9 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             return new Execution.Undefined(
                     "in the counterexample found among " + group(decoding) + " it is not defined: " + e.getMessage());
         }
-        if (violation.isPresent() && violation.get().claim().equals(expected(obligation))) {
+        if (violation.isPresent()
+                ? violation.get().claim().equals(expected(obligation))
+                : hasInferredGoals && obligation.kind() == Kind.LINK && !differs) {
             return new Execution.Reproduced(new Trace(
                     schedule, protocol.fields().names(), withProtocol(protocol, schedule, states), violation));
         }

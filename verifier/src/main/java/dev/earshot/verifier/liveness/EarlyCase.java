@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  */
 record EarlyCase(int n, String text) {
     /** The case that the structure describes and the schedule has executed. */
-    static EarlyCase of(Schedule schedule, Structure structure, String missed) {
+    static EarlyCase of(Schedule schedule, Structure structure, List<String> needs, String goal) {
         int n = structure.n();
         StringBuilder text = new StringBuilder("with n=" + n);
         schedule.parameters().forEach((name, value) -> text.append(" " + name + "=" + value));
@@ -38,7 +38,10 @@ record EarlyCase(int n, String text) {
                         + (isAltered ? " with " + altered + " altered" : ""));
             }
         });
-        return new EarlyCase(n, text + String.join(", ", early) + ", and \"" + missed + "\" is false");
+        return new EarlyCase(
+                n,
+                text + String.join(", ", early) + "; the round then misses \"" + String.join("\" or \"", needs)
+                        + "\", and " + goal + " is false after it");
     }
 
     private static boolean holds(Structure structure, Function function, int... processes) {

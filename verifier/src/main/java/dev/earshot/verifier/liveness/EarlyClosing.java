@@ -80,6 +80,7 @@ final class EarlyClosing {
     private final int round;
     private final RoundRelation relation;
     private final Term when;
+    private final List<String> needs;
     private final StatedClaim then;
 
     /** Whether the good round limits what is altered. Then nothing is; otherwise liars do what the assumptions allow. */
@@ -102,6 +103,9 @@ final class EarlyClosing {
         this.round = rule.round();
         this.relation = system.rounds().get(round);
         this.when = LiveSet.stated(chain.links().get(link).conditions(), round);
+        this.needs = chain.links().get(link).conditions().stream()
+                .map(StatedClaim::name)
+                .toList();
         this.then = chain.links().get(link).reached();
         this.isIntact = Rewriting.functions(when).contains(Vocabulary.SAFELY_HEARD);
         List<StatedClaim> from = link == 0
@@ -168,7 +172,8 @@ final class EarlyClosing {
             effort += result.effort();
             if (result instanceof SearchResult.Found found
                     && execute.apply(step, found.structure()) instanceof Execution.Reproduced run) {
-                return Optional.of(EarlyCase.of(run.trace().schedule(), found.structure(), then.name()));
+                String goal = run.trace().violation().isPresent() ? '"' + then.name() + '"' : "its inferred goal";
+                return Optional.of(EarlyCase.of(run.trace().schedule(), found.structure(), needs, goal));
             }
         }
         return Optional.empty();

@@ -129,7 +129,7 @@ public final class LivenessCheck {
             String text = method + (rule.where().isEmpty() ? ", inherited from " + rule.owner() + "," : "")
                     + " can close it too early: " + early.text() + ". \"" + chain.name()
                     + "\" may then have to wait for the slow timed rounds (docs/progress.md);"
-                    + " let enough() wait for what the good round needs";
+                    + " remove enough(), or let it hold only where further messages cannot change that";
             warnings.add(new Liveness.Warning(chain.name(), round.name(), where, early.n(), text));
         }
         Tolerance tolerance = findings.tolerance();

@@ -21,12 +21,14 @@ final class LivenessTasks {
     private final TransitionSystem system;
     private final List<ClosingRule> rules;
     private final LivenessCheck check;
+    private final boolean hasInferredGoals;
 
     /** @param lemmas those that were inferred, and are proved with the claims */
     LivenessTasks(Context<?> context, Lemmas lemmas, List<ClosingRule> rules) {
         this.context = context;
         this.system = lemmas.addedTo(context.system);
         this.rules = rules;
+        this.hasInferredGoals = !lemmas.steps().isEmpty();
         this.check = new LivenessCheck(system, rules);
     }
 
@@ -44,6 +46,7 @@ final class LivenessTasks {
     private Liveness of(GoodRounds chain, String className) {
         Settings settings = LivenessCheck.limited(context.options.proving());
         try {
+            Counterexamples<?> real = new Counterexamples<>(context.instances.loader(), system);
             LivenessCheck.Findings findings = context.results
                     .of(
                             LivenessCheck.Findings.class,
@@ -51,7 +54,7 @@ final class LivenessTasks {
                     .orElse(() -> check.examine(
                             chain,
                             context.scheduler.prover(settings),
-                            new Counterexamples<>(context.instances.loader(), system)::execute));
+                            (hasInferredGoals ? real.withInferredGoals() : real)::execute));
             return check.described(chain, findings, className);
         } catch (RuntimeException | AssertionError | StackOverflowError e) {
             // the verdicts stand without this check, so its failure must not change the exit code

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -136,9 +137,29 @@ class EarlyClosingTest {
         assertThat(right.unchecked()).isEmpty();
         assertThat(ofAlarm(OnCalm::new).warnings())
                 .singleElement()
-                .satisfies(it -> assertThat(it.text())
-                        .matches("enough\\(\\) of round Spread can close it too early: with n=2 and no crash, .*"
-                                + "p(.) has enough on hearing \\{p\\1}, and \"all ring or none\" is false.*"));
+                .satisfies(
+                        it -> assertThat(it.text())
+                                .matches(
+                                        "enough\\(\\) of round Spread can close it too early: with n=2 and no crash, .*"
+                                                + "p(.) has enough on hearing \\{p\\1}; the round then misses \"uniform\", and \"all ring or none\" is false.*"));
+    }
+
+    @Tag("medium")
+    @Test
+    void a_goal_that_is_inferred_is_missed_like_one_that_is_written() {
+        Report report = ToyBudget.verifier()
+                .inferring(true)
+                .verify(Protocol.of(
+                        OnCalm::new,
+                        spec -> spec.termination("all agree")
+                                .when(PerRound.uniform())
+                                .then()
+                                .when(PerRound.nonEmpty())
+                                .then("all ring or none", g -> g.forAll(p -> g.forAll(q -> p.rings == q.rings)))));
+
+        assertThat(Liveness.warningsOf(report))
+                .singleElement()
+                .satisfies(it -> assertThat(it.text()).contains("misses \"uniform\", and its inferred goal is false"));
     }
 
     @Test
