@@ -57,7 +57,7 @@ record WorstSchedule(WorstSearch.Found found, Setting setting, String bound, lon
     /** Searches in the setting that the command's options describe. */
     static <P extends RoundProcess<?, ?>> WorstSchedule search(
             Console console, CommandSpec command, Setting base, Simulated<P> of, int runs, BooleanSupplier stop) {
-        for (String option : List.of("--change-at", "--workers", "--shard")) {
+        for (String option : List.of("--change-at", "--start", "--workers", "--shard")) {
             if (isGiven(command, option)) {
                 throw new InputException(option + " cannot be used with --worst; leave it out");
             }
@@ -75,6 +75,11 @@ record WorstSchedule(WorstSearch.Found found, Setting setting, String bound, lon
                     outages(command, base),
                     base.parameters().network().adversary().lies().liars());
             WorstSearch.Found found = new WorstSearch(schedules, trial, stop).run(of.seed(), count, progress::done);
+            if (found.fate().kind() == Fate.Kind.BLOCKED
+                    && trial.patiently(found.worst()).kind() != Fate.Kind.BLOCKED
+                    && !stop.getAsBoolean()) {
+                found = new WorstSearch(schedules, trial::patiently, stop).run(of.seed(), count, progress::done);
+            }
             if (found.tried() == 0) {
                 throw new CancellationException("no run had come to its end");
             }
@@ -144,7 +149,7 @@ record WorstSchedule(WorstSearch.Found found, Setting setting, String bound, lon
                         "all were decided, the worst %.3f ms after its network was stable",
                         found.fate().nanos() / 1e6);
             case BLOCKED -> "none stalls, but in " + found.blocked() + " the algorithm itself blocks";
-            case STALLED -> "one stalls on a stable network";
+            case STALLED -> "one stalls";
             case BROKE_ASSUMPTION -> "one breaks an assumption of the algorithm";
             case FAILED -> "one refutes a claim";
         };

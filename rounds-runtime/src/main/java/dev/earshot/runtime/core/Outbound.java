@@ -1,5 +1,6 @@
 package dev.earshot.runtime.core;
 
+import dev.earshot.runtime.progress.Archive;
 import dev.earshot.specs.Outbox.Outgoing;
 import dev.earshot.specs.PidSet;
 import java.util.Arrays;
@@ -86,6 +87,14 @@ final class Outbound {
         return past != null;
     }
 
+    /** Offers the archive the round that is forgotten when this one begins. */
+    void offerOldest(int newRound, Archive archive) {
+        int place = newRound % past.rounds.length;
+        if (past.rounds[place] >= 0) {
+            archive.offer(past.rounds[place], to -> sent(past.sent[place], to));
+        }
+    }
+
     /** An empty outbox for the round. */
     Outgoing<Object> next(int newRound) {
         round = newRound;
@@ -149,6 +158,11 @@ final class Outbound {
         return sent(out, self);
     }
 
+    /** What the current round has for a process; null if it is told nothing. */
+    Object to(int process) {
+        return sent(out, process);
+    }
+
     private Object sent(Outgoing<Object> messages, int to) {
         Object message = messages.to(to);
         return message == null ? nothing() : message;
@@ -161,15 +175,20 @@ final class Outbound {
     /**
      * What the process was sent in an earlier round, to be sent again; null if it is not kept, or if that was less than
      * a pause ago.
+     *
+     * @param archive has older rounds; may be null
      */
-    Object again(int to, int earlier, long now, long pause) {
+    Object again(int to, int earlier, long now, long pause, Archive archive) {
         int place = earlier % past.rounds.length;
         boolean answered = past.answeredRound[to] == earlier && now - past.answeredAt[to] < pause;
-        if (past.rounds[place] != earlier || answered) {
+        Object message = past.rounds[place] == earlier
+                ? sent(past.sent[place], to)
+                : archive == null ? null : archive.sent(earlier, to);
+        if (message == null || answered) {
             return null;
         }
         past.answeredRound[to] = earlier;
         past.answeredAt[to] = now;
-        return sent(past.sent[place], to);
+        return message;
     }
 }

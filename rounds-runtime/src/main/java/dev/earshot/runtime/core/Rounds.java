@@ -3,6 +3,7 @@ package dev.earshot.runtime.core;
 import dev.earshot.runtime.policy.CatchUp;
 import dev.earshot.runtime.policy.Signal;
 import dev.earshot.runtime.policy.Synchroniser;
+import dev.earshot.runtime.progress.Archive;
 import dev.earshot.runtime.progress.Pace;
 import dev.earshot.runtime.progress.SwiftPacer;
 import dev.earshot.specs.CoordinatedProcess;
@@ -101,7 +102,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.order = RoundOrder.of(host.process());
         this.afterwards = new AfterDecision(host.roundsPerPhase(), context.policy.linger());
         this.timing = new Timing(context.timeouts, order);
-        this.pace = new Pace(context.regime, context.blocks, context.policy, others, context.self.index(), waits());
+        this.pace =
+                new Pace(context.regime, context.blocks, order, context.policy, others, context.self.index(), waits());
         this.isHeard = inbox::has;
     }
 
@@ -284,7 +286,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         boolean stuck = others.reached(from) == round && (again || round < current - 1);
         if (outbound.canRepeat() && stuck && !others.isDone(from)) {
             long pause = timing.pause(round);
-            Object payload = outbound.again(from, round, now, pause);
+            Object payload = outbound.again(from, round, now, pause, pace.archive());
             if (payload != null) {
                 context.counters.repeated++;
                 effects.send(from, round, afterwards.progress(current), payload);
@@ -365,8 +367,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private void repeat(int round) {
         settle();
         if (status == Status.RUNNING && current == round) {
-            context.counters.repeated++;
-            outbound.transmit(effects, afterwards.progress(round));
+            for (int q = 0; q < context.n; q++) {
+                if (q != context.self.index() && pace.repeatsTo(q)) {
+                    context.counters.repeated++;
+                    effects.send(q, round, afterwards.progress(round), outbound.to(q));
+                }
+            }
             effects.setTimer(round, pace.interval(timeout, now));
         }
     }
@@ -476,6 +482,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void send(boolean toOthers) {
         int round = current;
+        Archive archive = pace.archive();
+        if (archive != null) {
+            outbound.offerOldest(round, archive);
+        }
         Outgoing<Object> out = outbound.next(round);
         running = SEND;
         host.send(out);

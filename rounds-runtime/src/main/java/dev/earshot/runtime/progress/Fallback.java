@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * for repeated consensus", SRDS 2010), so it usually takes one message delay.
  */
 final class Fallback implements TimedRounds {
-    /** The messages of an open round are sent this many times in a timeout, since all of them are needed. */
+    /** A timeout has this many timers, on some of which the messages of the round are sent again. */
     private static final int TICKS = 8;
 
     /** A live process sends in each round, so two of its messages arrive less than this many timeouts apart. */
@@ -30,6 +30,8 @@ final class Fallback implements TimedRounds {
     private int round;
     private long timeout = Long.MAX_VALUE;
     private int ticks;
+    /** The timers that have run out since the timeout was set, also those that do not count towards it. */
+    private int timers;
     /** A period after it fell back, or after a silent process was heard again. */
     private long hopefulUntil = -1;
 
@@ -71,7 +73,7 @@ final class Fallback implements TimedRounds {
     @Override
     public void heard(int from, int number, boolean isNews, long now) {
         if (kept > 0 && number <= round - kept) {
-            // it is stuck in a forgotten round, and will be told the result
+            // it is far behind, and does not hold up this one
             return;
         }
         if (isSilent(from, now)) {
@@ -87,6 +89,7 @@ final class Fallback implements TimedRounds {
     @Override
     public void arm(long length, long now) {
         timeout = length;
+        timers = 0;
         ticks = 0;
     }
 
@@ -99,7 +102,17 @@ final class Fallback implements TimedRounds {
     public boolean tick() {
         // the first tick after the quorum has arrived may come at once, and does not count
         ticks = hasQuorum() ? ticks + 1 : -1;
+        timers++;
         return ticks >= TICKS;
+    }
+
+    /**
+     * Repeats make up for loss, but would keep the queues of an overloaded process full. So their pauses double, and a
+     * process that lags gets one in each timeout.
+     */
+    boolean repeatsTo(int process) {
+        return timers % TICKS == 0
+                || (timers < TICKS && Integer.bitCount(timers) == 1 && others.reached(process) >= round - 1);
     }
 
     /** Among liars, too few processes cannot call the others to their round, so they wait there. */

@@ -3,6 +3,7 @@ package dev.earshot.runtime.progress;
 import dev.earshot.runtime.policy.Closing;
 import dev.earshot.runtime.policy.RoundPolicy;
 import dev.earshot.runtime.policy.TimeoutPolicy;
+import dev.earshot.specs.ProcessHost.RoundOrder;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,7 @@ public final class Pace {
 
     private final Regime regime;
     private final @Nullable Blocks blocks;
+    private final RoundOrder order;
     private final Positions others;
     private final int self;
     private final int kept;
@@ -29,7 +31,9 @@ public final class Pace {
     private @Nullable TimedRounds timing;
 
     private @Nullable Retention retention;
+    private @Nullable Archive archive;
     private @Nullable Reports reports;
+    private int current;
     private long startedAt;
     /** The timeout of the first round that had to wait; 0 until then. */
     private long firstTimeout;
@@ -42,9 +46,17 @@ public final class Pace {
      * @param blocks null unless instances fall back
      * @param waits whether the algorithm is a waiting one
      */
-    public Pace(Regime regime, @Nullable Blocks blocks, RoundPolicy policy, Positions others, int self, boolean waits) {
+    public Pace(
+            Regime regime,
+            @Nullable Blocks blocks,
+            RoundOrder order,
+            RoundPolicy policy,
+            Positions others,
+            int self,
+            boolean waits) {
         this.regime = regime;
         this.blocks = blocks;
+        this.order = order;
         this.others = others;
         this.self = self;
         this.kept = waits ? policy.repeat() : 0;
@@ -56,6 +68,7 @@ public final class Pace {
         timed = isSynchronous() ? new SynchronousRounds(regime, closesEarly, now) : null;
         timing = null;
         retention = null;
+        archive = null;
         reports = null;
         startedAt = now;
         firstTimeout = 0;
@@ -94,6 +107,9 @@ public final class Pace {
      * @param isEmpty whether it says only that the sender has nothing for this process
      */
     public void heard(int from, int round, boolean isNews, boolean isEmpty, long now) {
+        if (retention != null && isNews && round <= current - kept) {
+            retention.advanced();
+        }
         if (timed != null) {
             timed.heard(from, round, isNews, now);
         } else if (isEmpty && kept == 0) {
@@ -110,13 +126,14 @@ public final class Pace {
 
     /** A round opens. Returns whether a block of the fallback begins with it. */
     public boolean open(int round, long now) {
+        current = round;
         if (timed == null && round < FIRST_PHASE) {
             return false;
         }
         if (timed == null
                 && blocks != null
                 && (isCalled || hasTakenTooLong(now))
-                && blocks.order().phase(round) >= FIRST_PHASE) {
+                && order.phase(round) >= FIRST_PHASE) {
             timed = new Fallback(regime, blocks, others, self, kept, now);
         }
         if (retention == null
@@ -125,6 +142,7 @@ public final class Pace {
                 && firstTimeout < TimeoutPolicy.LONGEST.toNanos()
                 && !regime.isFormer()) {
             retention = new Retention(regime.n(), self, kept, others);
+            archive = new Archive(regime.n(), order, retention);
         }
         if (timed == null) {
             return false;
@@ -163,6 +181,16 @@ public final class Pace {
     /** Whether the process may leave the round, and so forget its oldest one. */
     public boolean mayLeave(int round) {
         return retention == null || retention.mayLeave(round);
+    }
+
+    /** Where forgotten rounds go; null unless a waiting algorithm has begun to forget. */
+    public @Nullable Archive archive() {
+        return archive;
+    }
+
+    /** Whether the timer that has just run out is a reason to send the round's message to this process again. */
+    public boolean repeatsTo(int process) {
+        return timing instanceof Fallback fallback && fallback.repeatsTo(process);
     }
 
     /** Whether the others have left the current timed round behind. */

@@ -6,7 +6,7 @@ package dev.earshot.runtime.progress;
  * <p>A process can repeat its last few rounds only. Invariant: it forgets a round in which an unfinished process may be
  * stuck only while a majority goes on with it, and after it has waited for that process. So during a partition of any
  * length a minority stops, with all that the others will ask for. The wait must end, since a stuck process looks like
- * a crashed one.
+ * a crashed one. What is forgotten then goes to the {@link Archive}.
  */
 final class Retention {
     /** With the default back-off, the timeout reaches its cap within this many. */
@@ -42,7 +42,7 @@ final class Retention {
     /** Whether the process may leave the round, and so forget its oldest one. */
     boolean mayLeave(int round) {
         int oldest = round + 1 - rounds;
-        if (!isNeeded(oldest)) {
+        if (!isNeeded(givenUp, oldest)) {
             return true;
         }
         boolean waited = round == heldIn && timeouts >= TIMEOUTS && 2 * (1 + others.countArrived(round)) > n;
@@ -53,10 +53,21 @@ final class Retention {
         return false;
     }
 
-    private boolean isNeeded(int round) {
+    /** A process that was left behind is catching up, so it is waited for again. */
+    void advanced() {
+        givenUp = 0;
+        timeouts = 0;
+    }
+
+    /** Whether an unfinished process may still ask for the round. */
+    boolean isWanted(int round) {
+        return isNeeded(0, round);
+    }
+
+    private boolean isNeeded(int since, int round) {
         for (int q = 0; q < n; q++) {
             int reached = Math.max(0, others.reached(q));
-            if (q != self && !others.isDone(q) && givenUp <= reached && reached <= round) {
+            if (q != self && !others.isDone(q) && since <= reached && reached <= round) {
                 return true;
             }
         }

@@ -80,13 +80,17 @@ public final class Diagnosis {
         }
         crashes(setting, PidSet.all(record.n()).minus(live)).ifPresent(lines::add);
         if (!new PerfectRounds<>(protocol).wouldFinish(record, live)) {
-            lines.add(
-                    "the algorithm itself blocks: " + PerfectRounds.PHASES * (record.n() + 1) + " more phases in which "
-                            + Outage.names(live) + " hear each other would give them no result either"
-                            + (live.size() < record.n() ? "; verify says how many crashes it tolerates" : ""));
+            lines.add("the algorithm itself seems to block: " + PerfectRounds.PHASES * (record.n() + 1)
+                    + " more phases in which "
+                    + Outage.names(live) + " can hear all live processes would give no result either"
+                    + (live.size() < record.n() ? "; verify says how many crashes it tolerates" : ""));
             return lines;
         }
-        List<String> causes = Stream.of(slowLink(setting, live), givenUp(setting), faults(setting))
+        List<String> causes = Stream.of(
+                        leftBehind(setting, record, byRound),
+                        slowLink(setting, live),
+                        givenUp(setting),
+                        faults(setting))
                 .flatMap(Optional::stream)
                 .toList();
         lines.addAll(causes);
@@ -95,6 +99,16 @@ public final class Diagnosis {
                     + " see whether verify warns of an enough() that closes too early");
         }
         return lines;
+    }
+
+    private static Optional<String> leftBehind(Setting setting, RunRecord record, SortedMap<Integer, PidSet> byRound) {
+        int lag = record.rounds() - byRound.firstKey();
+        return setting.protocol().spec().enforced().isEmpty()
+                        || lag < setting.parameters().policy().repeat()
+                ? Optional.empty()
+                : Optional.of("others are " + lag
+                        + " rounds ahead; if a longer --limit does not let the rest catch up, they have"
+                        + " forgotten messages that it must wait for (docs/progress.md)");
     }
 
     private static Optional<String> crashes(Setting setting, PidSet down) {
@@ -157,14 +171,16 @@ public final class Diagnosis {
         }
         Timeouts timeouts =
                 it.timeout().forProcess(it.n(), it.protocol().rounds().size());
-        long largest = timeouts.nanos(0, MANY);
+        // a synchronous algorithm does not back off
+        boolean isFirst = Regime.of(it.protocol(), it.n(), it.policy()).timing() == Regime.Timing.ALWAYS;
+        long largest = timeouts.nanos(0, isFirst ? 0 : MANY);
         List<Pid> some = live.stream().limit(FEW).toList();
         for (Pid from : some) {
             for (Pid to : some) {
                 long delay = from.equals(to) ? 0 : median(it.network().links().between(from.index(), to.index()));
                 if (delay >= largest / 2) {
                     return Optional.of("messages from " + from + " to " + to + " take about " + millis(delay)
-                            + ", and the largest timeout is " + millis(largest)
+                            + ", and the " + (isFirst ? "first" : "largest") + " timeout is " + millis(largest)
                             + "; progress needs more than twice the delay, so raise --timeout");
                 }
             }

@@ -97,7 +97,7 @@ final class MissedRounds<P extends RoundProcess<?, ?>> {
             return List.of(name + "no phase began with \""
                     + phases.start().get().name() + "\", from which its good rounds start");
         } else if (misses.isEmpty()) {
-            return List.of(name + "a process stopped closing rounds before its good rounds could end");
+            return List.of(name + "not every process closed as many rounds as it has good ones");
         }
         String round = protocol.roundName(misses.get(0).round());
         return List.of(

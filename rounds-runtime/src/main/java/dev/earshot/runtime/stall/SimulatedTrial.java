@@ -51,6 +51,15 @@ public final class SimulatedTrial<P extends RoundProcess<?, ?>> implements Funct
 
     @Override
     public Fate apply(Adversity schedule) {
+        return run(schedule, true);
+    }
+
+    /** The fate after the whole limit. It differs from {@link #apply} for an algorithm that needs very many phases. */
+    public Fate patiently(Adversity schedule) {
+        return run(schedule, false);
+    }
+
+    private Fate run(Adversity schedule, boolean endsIfBlocked) {
         Parameters parameters = setting(schedule).parameters();
         Simulation<P> simulation = parameters.simulation(protocol, parameters.draw(seed), new SplittableRandom(seed));
         Episode<P> episode = Episode.start(simulation, protocol, 1, schedule.inputs());
@@ -65,7 +74,7 @@ public final class SimulatedTrial<P extends RoundProcess<?, ?>> implements Funct
                 return Fate.of(Kind.SKIPPED);
             } else if (simulation.now() <= stableAt || askAt == 0) {
                 askAt = 2 * messages + FEW_MESSAGES * links;
-            } else if (messages > askAt && !episode.isOver()) {
+            } else if (endsIfBlocked && messages > askAt && !episode.isOver()) {
                 if (!perfect.wouldFinish(episode.record(), live)) {
                     break;
                 }

@@ -50,7 +50,10 @@ record Tolerance(Optional<String> crashes, List<String> conditions, String text)
         String crashes =
                 quorums.isEmpty() ? "fewer than n" : joined(quorums.stream().map(Quorum::crashes));
         if (quorums.stream().allMatch(Quorum::isRelative)) {
-            return new Tolerance(Optional.of(crashes), List.of(), "tolerate " + crashes + " crashes");
+            return new Tolerance(
+                    Optional.of(crashes),
+                    List.of(),
+                    "tolerate " + crashes + (crashes.equals("at most 1") ? " crash" : " crashes"));
         }
         return new Tolerance(
                 Optional.of(crashes),
