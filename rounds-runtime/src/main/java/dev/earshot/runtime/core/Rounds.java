@@ -15,7 +15,6 @@ import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.RoundProcess;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntPredicate;
 
 /**
  * The rounds of one process in one instance, one after the other: what comes for them, when they close, and what is
@@ -48,7 +47,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     private final AfterDecision afterwards;
     final Timing timing;
     final Pace pace;
-    private final IntPredicate isHeard;
     private final RoundOrder order;
     /** Made when a message first comes before its round. */
     private LaterRounds later;
@@ -65,6 +63,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** Null without a synchroniser. The default one is made when the process first lags, as it agrees with the rest before. */
     private Pacing pacing;
+
+    /** Whether a rule of {@link #pace} applies. It spares most messages the questions to that object. */
+    private boolean isPaced;
 
     long startedAt;
 
@@ -104,7 +105,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.timing = new Timing(context.timeouts, order);
         this.pace =
                 new Pace(context.regime, context.blocks, order, context.policy, others, context.self.index(), waits());
-        this.isHeard = inbox::has;
     }
 
     /** Whether the algorithm is a waiting one. */
@@ -187,6 +187,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             pacing = new Pacing(this, context.synchroniser);
         }
         pace.start(now);
+        isPaced = pace.isActive();
     }
 
     void begin(Object input) {
@@ -233,7 +234,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     void message(int from, int round, SenderStatus progress, Object payload) {
         boolean again = others.isIn(from, round);
-        pace.heard(from, round, !again, payload == NullMessage.SENT, now);
+        if (isPaced || payload == NullMessage.SENT) {
+            pace.heard(from, round, !again, payload == NullMessage.SENT, now);
+        }
         if (round == current) {
             onTime(from, progress, payload);
         } else if (round < current) {
@@ -270,7 +273,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             context.counters.duplicate++;
             return;
         }
-        if (!pace.isSynchronous()) {
+        if (!(isPaced && pace.isSynchronous())) {
             timing.heard(current, kind, from, now);
         }
         wake(progress, current);
@@ -458,7 +461,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             // rounds that close too early never time out, so each block counts as a timeout
             timing.ranOut(kind);
         }
-        if (pace.hasFallenBack()) {
+        isPaced = pace.isActive();
+        if (isPaced && pace.hasFallenBack()) {
             outbound.fallBack();
         }
         if (later != null) {
@@ -482,7 +486,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void send(boolean toOthers) {
         int round = current;
-        Archive archive = pace.archive();
+        Archive archive = isPaced ? pace.archive() : null;
         if (archive != null) {
             outbound.offerOldest(round, archive);
         }
@@ -566,8 +570,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return null;
         }
         running = ENOUGH;
-        boolean allowed = context.sufficiency.isAllowed(host, inbox) && pace.mayLeave(current);
-        boolean enough = allowed && !pace.isTimed() && context.sufficiency.isEnough(host, inbox);
+        boolean allowed = context.sufficiency.isAllowed(host, inbox) && (!isPaced || pace.mayLeave(current));
+        boolean enough = allowed && !(isPaced && pace.isTimed()) && context.sufficiency.isEnough(host, inbox);
         running = NONE;
         if (enough) {
             return context.synchroniser == null || pacing.closes(true) ? Cause.ENOUGH : null;
@@ -576,14 +580,21 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return null;
         }
         boolean lags = current < others.target();
+        if (isPaced) {
+            return reasonUnderPace(lags);
+        }
+        return lags || expired || pacing != null ? reasonWithoutEnough(lags) : null;
+    }
+
+    private Cause reasonUnderPace(boolean lags) {
         if (pace.isTimed() ? pace.isOvertaken() : lags && pace.isTimed(others.target())) {
             return Cause.CATCH_UP;
-        } else if (pace.isComplete(isHeard, now)) {
+        } else if (pace.isComplete(inbox::has, now)) {
             return Cause.ENOUGH;
         } else if (pace.isTimed()) {
             return expired ? Cause.TIMEOUT : null;
         }
-        return lags || expired || pacing != null ? reasonWithoutEnough(lags) : null;
+        return reasonWithoutEnough(lags);
     }
 
     private Cause reasonWithoutEnough(boolean lags) {

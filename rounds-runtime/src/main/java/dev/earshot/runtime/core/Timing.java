@@ -1,6 +1,7 @@
 package dev.earshot.runtime.core;
 
 import dev.earshot.runtime.policy.CatchUp;
+import dev.earshot.runtime.policy.ElasticTimeout;
 import dev.earshot.runtime.policy.TimeoutPolicy;
 import dev.earshot.runtime.policy.Timeouts;
 import dev.earshot.specs.ProcessHost.RoundOrder;
@@ -37,6 +38,9 @@ public final class Timing {
     /** Null if the policy learns nothing from delays. */
     private final long[] opened;
 
+    /** Whether it may learn from single messages. */
+    private final boolean hears;
+
     private int expired;
     /** Whether the policy has been asked something and has not answered. */
     private boolean asking;
@@ -45,6 +49,7 @@ public final class Timing {
         this.timeouts = timeouts;
         this.kinds = kinds;
         this.opened = LEARNS.get(timeouts.getClass()) ? new long[REMEMBERED] : null;
+        this.hears = opened != null && !ElasticTimeout.gave(timeouts);
     }
 
     void copyTo(Timing copy) {
@@ -135,7 +140,7 @@ public final class Timing {
 
     /** The first message of the sender for the current round came. */
     void heard(int round, int kind, int from, long now) {
-        if (opened == null) {
+        if (!hears) {
             return;
         }
         asking = true;
@@ -184,7 +189,9 @@ public final class Timing {
         /** For the instances of one process. */
         public Stragglers(ProcessContext<?> context) {
             this.context = context;
-            this.ended = new Ended[LEARNS.get(context.timeouts.getClass()) ? REMEMBERED : 0];
+            // the default never goes below its first timeout, so its instances are spared this work
+            boolean isNeeded = LEARNS.get(context.timeouts.getClass()) && !ElasticTimeout.gave(context.timeouts);
+            this.ended = new Ended[isNeeded ? REMEMBERED : 0];
         }
 
         /** The machine of an instance has ended, and will be reused. */

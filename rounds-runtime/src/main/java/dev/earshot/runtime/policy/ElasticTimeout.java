@@ -1,5 +1,6 @@
 package dev.earshot.runtime.policy;
 
+import dev.earshot.specs.api.Internal;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 
@@ -9,9 +10,12 @@ import org.jspecify.annotations.NullMarked;
  * average, most of the initial one.
  *
  * <p>A timeout alone does not stretch it, since a lost message or a crashed process is no reason to wait longer.
+ *
+ * @hidden
  */
+@Internal
 @NullMarked
-record ElasticTimeout(Duration initial, double factor, Duration cap) implements TimeoutPolicy {
+public record ElasticTimeout(Duration initial, double factor, Duration cap) implements TimeoutPolicy {
     /** A mean up to this share of the initial timeout changes nothing: rounds that wait behind a loss reach half. */
     private static final double CALM = 2.0 / 3;
 
@@ -21,7 +25,8 @@ record ElasticTimeout(Duration initial, double factor, Duration cap) implements 
     /** The weight of one round in the mean. It is small, so that a few slow rounds change nothing. */
     private static final double GAIN = 1.0 / 16;
 
-    ElasticTimeout {
+    /** Checks the arguments. */
+    public ElasticTimeout {
         TimeoutPolicy.nanos("initial", initial);
         Durations.atLeast("factor", factor, 1);
         Durations.notBelow("cap", cap, "initial", initial);
@@ -30,6 +35,11 @@ record ElasticTimeout(Duration initial, double factor, Duration cap) implements 
     @Override
     public Timeouts forProcess(int n, int roundsPerPhase) {
         return new Stretching();
+    }
+
+    /** Whether these timeouts are of this policy. */
+    public static boolean gave(Timeouts timeouts) {
+        return timeouts instanceof Stretching;
     }
 
     private final class Stretching implements Timeouts {

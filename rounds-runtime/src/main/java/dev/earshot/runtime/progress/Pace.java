@@ -25,6 +25,7 @@ public final class Pace {
     private final int self;
     private final int kept;
     private final boolean closesEarly;
+    private final boolean isSynchronous;
 
     private @Nullable TimedRounds timed;
     /** The same while the current round is timed. */
@@ -59,6 +60,7 @@ public final class Pace {
         this.order = order;
         this.others = others;
         this.self = self;
+        this.isSynchronous = regime.timing() == Regime.Timing.ALWAYS;
         this.kept = waits ? policy.repeat() : 0;
         this.closesEarly = policy.closing().rule() != Closing.Rule.TIMEOUT_ONLY;
     }
@@ -77,7 +79,12 @@ public final class Pace {
 
     /** Whether all rounds are timed. Their timeouts must be equal at all processes, so the policy learns nothing. */
     public boolean isSynchronous() {
-        return regime.timing() == Regime.Timing.ALWAYS;
+        return isSynchronous;
+    }
+
+    /** Whether any rule applies yet. Until then a round need ask no other question of this. */
+    public boolean isActive() {
+        return timed != null || retention != null;
     }
 
     /** Whether the current round is timed. */
