@@ -276,7 +276,9 @@ public final class RoundMachine<P extends RoundProcess<?, ?>> extends Rounds<P> 
     public void told(int from, Object value, long time) {
         if (hasOutput()) {
             peerDone(from, time);
-        } else if (isFromOther(from) && value != null && pace.isConfirmed(from, value)) {
+        } else if (isFromOther(from)
+                && value != null
+                && (context.regime.liars() == 0 || pace().isConfirmed(from, value))) {
             at(time);
             effects.learned(from, value);
             end(End.LEARNED);

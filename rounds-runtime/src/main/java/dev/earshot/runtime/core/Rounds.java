@@ -5,6 +5,7 @@ import dev.earshot.runtime.policy.Signal;
 import dev.earshot.runtime.policy.Synchroniser;
 import dev.earshot.runtime.progress.Archive;
 import dev.earshot.runtime.progress.Pace;
+import dev.earshot.runtime.progress.Regime;
 import dev.earshot.runtime.progress.SwiftPacer;
 import dev.earshot.specs.CoordinatedProcess;
 import dev.earshot.specs.Outbox.Outgoing;
@@ -46,7 +47,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     final Peers others;
     private final AfterDecision afterwards;
     final Timing timing;
-    final Pace pace;
     private final RoundOrder order;
     /** Made when a message first comes before its round. */
     private LaterRounds later;
@@ -64,8 +64,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     /** Null without a synchroniser. The default one is made when the process first lags, as it agrees with the rest before. */
     private Pacing pacing;
 
-    /** Whether a rule of {@link #pace} applies. It spares most messages the questions to that object. */
-    private boolean isPaced;
+    /** Null until a rule of progress may apply. */
+    private Pace pace;
+    /** The timeout of the first round that had to wait; 0 until then. */
+    private long firstTimeout;
+    /** Whether another process has fallen back. */
+    private boolean isCalled;
 
     long startedAt;
 
@@ -103,8 +107,6 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         this.order = RoundOrder.of(host.process());
         this.afterwards = new AfterDecision(host.roundsPerPhase(), context.policy.linger());
         this.timing = new Timing(context.timeouts, order);
-        this.pace =
-                new Pace(context.regime, context.blocks, order, context.policy, others, context.self.index(), waits());
     }
 
     /** Whether the algorithm is a waiting one. */
@@ -129,6 +131,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         announce = false;
         coordinatesUntil = 0;
         pacing = null;
+        pace = null;
+        firstTimeout = 0;
+        isCalled = false;
         running = NONE;
         status = Status.NEW;
     }
@@ -186,8 +191,30 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (context.synchroniser != null) {
             pacing = new Pacing(this, context.synchroniser);
         }
-        pace.start(now);
-        isPaced = pace.isActive();
+        if (context.regime.timing() == Regime.Timing.ALWAYS) {
+            pace();
+        }
+    }
+
+    /** Makes it if there is none yet. */
+    Pace pace() {
+        if (pace == null) {
+            pace = new Pace(
+                    context.regime, context.blocks, order, context.policy, others, context.self.index(), waits(), now);
+        }
+        return pace;
+    }
+
+    private boolean isSynchronous() {
+        return pace != null && pace.isSynchronous();
+    }
+
+    private boolean isTimed() {
+        return pace != null && pace.isTimed();
+    }
+
+    private boolean hasTakenTooLong() {
+        return Pace.hasTakenTooLong(now - startedAt, firstTimeout);
     }
 
     void begin(Object input) {
@@ -222,7 +249,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         kind = order.place(round);
         timing.resumed(now);
-        announce = !pace.isSynchronous();
+        announce = !isSynchronous();
         effects.resumed(round);
         if (kept.result() != null) {
             afterwards.begin(kept.resultRound(), -1);
@@ -234,8 +261,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     void message(int from, int round, SenderStatus progress, Object payload) {
         boolean again = others.isIn(from, round);
-        if (isPaced || payload == NullMessage.SENT) {
-            pace.heard(from, round, !again, payload == NullMessage.SENT, now);
+        if (pace != null) {
+            pace.heard(from, round, !again, now);
+        }
+        if (payload == NullMessage.SENT && !waits()) {
+            isCalled = true;
         }
         if (round == current) {
             onTime(from, progress, payload);
@@ -247,7 +277,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     }
 
     void presence(int from, int round, SenderStatus progress) {
-        pace.timedOutInto(from, round);
+        if (pace != null) {
+            pace.timedOutInto(from, round);
+        }
         others.isIn(from, round);
         others.raiseTarget(round);
         wake(progress, round);
@@ -273,7 +305,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             context.counters.duplicate++;
             return;
         }
-        if (!(isPaced && pace.isSynchronous())) {
+        if (!isSynchronous()) {
             timing.heard(current, kind, from, now);
         }
         wake(progress, current);
@@ -282,14 +314,14 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void late(int from, int round, boolean again) {
         context.counters.late++;
-        if (!pace.isSynchronous()) {
+        if (!isSynchronous()) {
             timing.late(round, current, from, !again, now);
         }
         // whoever is stuck in an old round repeats what it sent, or is more than one round behind
         boolean stuck = others.reached(from) == round && (again || round < current - 1);
         if (outbound.canRepeat() && stuck && !others.isDone(from)) {
             long pause = timing.pause(round);
-            Object payload = outbound.again(from, round, now, pause, pace.archive());
+            Object payload = outbound.again(from, round, now, pause, pace == null ? null : pace.archive());
             if (payload != null) {
                 context.counters.repeated++;
                 effects.send(from, round, afterwards.progress(current), payload);
@@ -323,7 +355,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     private void wake(SenderStatus progress, int round) {
         if (afterwards.hear(progress, round)) {
-            armed &= !pace.isTimed();
+            armed &= !isTimed();
             if (!outbound.has(current)) {
                 send(true);
             }
@@ -338,12 +370,12 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             settle();
             return;
         }
-        if (!afterwards.isQuiet() && !pace.tick()) {
+        if (pace != null && !afterwards.isQuiet() && !pace.tick()) {
             repeat(round);
             return;
         }
         armed = false;
-        if (!pace.isSynchronous()) {
+        if (!isSynchronous()) {
             timing.ranOut(kind);
         }
         if (afterwards.isQuiet()) {
@@ -351,7 +383,9 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return;
         }
         expired = true;
-        pace.timedOut(round);
+        if (pace != null) {
+            pace.timedOut(round);
+        }
         if (pacing != null) {
             pacing.tell(Synchroniser.Pacer::timedOut);
         }
@@ -384,7 +418,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
     boolean hasHelpedInVain(int round) {
         return !context.regime.isFormer()
                 && !context.regime.isSynchronous()
-                && (afterwards.isBeyondHelp(round) || pace.hasTakenTooLong(now));
+                && (afterwards.isBeyondHelp(round) || hasTakenTooLong());
     }
 
     /** Whether a process that comes too late will be told a result that it can believe. */
@@ -457,13 +491,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         armed = false;
         expired = false;
         timing.opened(current, now);
-        if (pace.open(current, now)) {
-            // rounds that close too early never time out, so each block counts as a timeout
-            timing.ranOut(kind);
-        }
-        isPaced = pace.isActive();
-        if (isPaced && pace.hasFallenBack()) {
-            outbound.fallBack();
+        if (pace != null || isCalled || hasTakenTooLong() || waits() && current + 1 >= context.policy.repeat()) {
+            openUnderPace();
         }
         if (later != null) {
             later.open(current, inbox);
@@ -477,16 +506,26 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
     }
 
+    private void openUnderPace() {
+        if (pace().open(current, isCalled || hasTakenTooLong(), firstTimeout, now)) {
+            // rounds that close too early never time out, so each block counts as a timeout
+            timing.ranOut(kind);
+        }
+        if (pace.hasFallenBack()) {
+            outbound.fallBack();
+        }
+    }
+
     private boolean sendsWhenBehind() {
         return context.isSwift && current + SwiftPacer.LAG >= others.target()
                 || waits()
-                || pace.isSynchronous()
+                || isSynchronous()
                 || context.synchroniser != null;
     }
 
     private void send(boolean toOthers) {
         int round = current;
-        Archive archive = isPaced ? pace.archive() : null;
+        Archive archive = pace == null ? null : pace.archive();
         if (archive != null) {
             outbound.offerOldest(round, archive);
         }
@@ -500,7 +539,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         }
         if (toOthers) {
             outbound.transmit(effects, afterwards.progress(round));
-            if (announce && context.n > 1 && (pace.isSynchronous() || isUnheardBySome())) {
+            if (announce && context.n > 1 && (isSynchronous() || isUnheardBySome())) {
                 effects.presence(round, afterwards.progress(round));
             }
         }
@@ -548,7 +587,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
 
     /** The one timer is set for the alarm of the synchroniser if that comes before the timeout. */
     private void setAlarm() {
-        if (pacing != null && status == Status.RUNNING && !pace.isTimed()) {
+        if (pacing != null && status == Status.RUNNING && !isTimed()) {
             long wanted = pacing.alarm < deadline && !afterwards.isQuiet() ? pacing.alarm : Pacing.NEVER;
             if (wanted != pacing.timer) {
                 pacing.timer = wanted;
@@ -570,8 +609,8 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return null;
         }
         running = ENOUGH;
-        boolean allowed = context.sufficiency.isAllowed(host, inbox) && (!isPaced || pace.mayLeave(current));
-        boolean enough = allowed && !(isPaced && pace.isTimed()) && context.sufficiency.isEnough(host, inbox);
+        boolean allowed = context.sufficiency.isAllowed(host, inbox) && (pace == null || pace.mayLeave(current));
+        boolean enough = allowed && !isTimed() && context.sufficiency.isEnough(host, inbox);
         running = NONE;
         if (enough) {
             return context.synchroniser == null || pacing.closes(true) ? Cause.ENOUGH : null;
@@ -580,10 +619,10 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
             return null;
         }
         boolean lags = current < others.target();
-        if (isPaced) {
+        if (pace != null) {
             return reasonUnderPace(lags);
         }
-        return lags || expired || pacing != null ? reasonWithoutEnough(lags) : null;
+        return reasonOfQuickRound(lags);
     }
 
     private Cause reasonUnderPace(boolean lags) {
@@ -594,7 +633,11 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         } else if (pace.isTimed()) {
             return expired ? Cause.TIMEOUT : null;
         }
-        return reasonWithoutEnough(lags);
+        return reasonOfQuickRound(lags);
+    }
+
+    private Cause reasonOfQuickRound(boolean lags) {
+        return lags || expired || pacing != null ? reasonWithoutEnough(lags) : null;
     }
 
     private Cause reasonWithoutEnough(boolean lags) {
@@ -640,7 +683,7 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         running = NONE;
         current = round + 1;
         announce = cause == Cause.TIMEOUT;
-        if (!announce && !pace.isTimed() && (cause == Cause.ENOUGH || !context.isSwift || context.regime.isFormer())) {
+        if (!announce && !isTimed() && (cause == Cause.ENOUGH || !context.isSwift || context.regime.isFormer())) {
             // a round that swift closed contains its wait, which grows with the timeout
             timing.observe(round, kind, now);
         }
@@ -672,10 +715,13 @@ sealed class Rounds<P extends RoundProcess<?, ?>> permits RoundMachine {
         if (pacing != null) {
             pacing.timer = Pacing.NEVER;
         }
-        timeout = pace.isSynchronous() ? timing.initial(current, kind) : timing.nanos(current, kind);
+        timeout = isSynchronous() ? timing.initial(current, kind) : timing.nanos(current, kind);
         deadline = now + timeout;
-        pace.arm(timeout, now);
-        effects.setTimer(current, afterwards.isQuiet() ? timeout : pace.interval(timeout, now));
+        firstTimeout = firstTimeout == 0 ? timeout : firstTimeout;
+        if (pace != null) {
+            pace.arm(timeout, now);
+        }
+        effects.setTimer(current, pace == null || afterwards.isQuiet() ? timeout : pace.interval(timeout, now));
     }
 
     void fail(Throwable cause) {

@@ -8,8 +8,8 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which rules of this package apply to one process in one instance. Most instances end before any does, so each is made
- * when it is first needed. Times are nanoseconds on the process's own clock.
+ * Which rules of this package apply to one process in one instance. Most instances end before any does, and have no
+ * such object. Times are nanoseconds on the process's own clock.
  */
 public final class Pace {
     /** An instance falls back when it has taken this many times its first timeout. */
@@ -24,8 +24,6 @@ public final class Pace {
     private final Positions others;
     private final int self;
     private final int kept;
-    private final boolean closesEarly;
-    private final boolean isSynchronous;
 
     private @Nullable TimedRounds timed;
     /** The same while the current round is timed. */
@@ -35,14 +33,9 @@ public final class Pace {
     private @Nullable Archive archive;
     private @Nullable Reports reports;
     private int current;
-    private long startedAt;
-    /** The timeout of the first round that had to wait; 0 until then. */
-    private long firstTimeout;
-    /** Whether another process has fallen back. */
-    private boolean isCalled;
 
     /**
-     * For the instances that one machine runs, one after the other.
+     * For an instance that may need a rule from now on.
      *
      * @param blocks null unless instances fall back
      * @param waits whether the algorithm is a waiting one
@@ -54,37 +47,31 @@ public final class Pace {
             RoundPolicy policy,
             Positions others,
             int self,
-            boolean waits) {
+            boolean waits,
+            long now) {
         this.regime = regime;
         this.blocks = blocks;
         this.order = order;
         this.others = others;
         this.self = self;
-        this.isSynchronous = regime.timing() == Regime.Timing.ALWAYS;
         this.kept = waits ? policy.repeat() : 0;
-        this.closesEarly = policy.closing().rule() != Closing.Rule.TIMEOUT_ONLY;
+        if (regime.timing() == Regime.Timing.ALWAYS) {
+            timed = new SynchronousRounds(regime, policy.closing().rule() != Closing.Rule.TIMEOUT_ONLY, now);
+        }
     }
 
-    /** An instance begins, or is resumed. */
-    public void start(long now) {
-        timed = isSynchronous() ? new SynchronousRounds(regime, closesEarly, now) : null;
-        timing = null;
-        retention = null;
-        archive = null;
-        reports = null;
-        startedAt = now;
-        firstTimeout = 0;
-        isCalled = false;
+    /**
+     * Whether an instance has taken so long that quick rounds will probably not finish it.
+     *
+     * @param firstTimeout that of the first round that had to wait; 0 until then
+     */
+    public static boolean hasTakenTooLong(long nanos, long firstTimeout) {
+        return firstTimeout > 0 && nanos >= PATIENCE * firstTimeout;
     }
 
     /** Whether all rounds are timed. Their timeouts must be equal at all processes, so the policy learns nothing. */
     public boolean isSynchronous() {
-        return isSynchronous;
-    }
-
-    /** Whether any rule applies yet. Until then a round need ask no other question of this. */
-    public boolean isActive() {
-        return timed != null || retention != null;
+        return timed instanceof SynchronousRounds;
     }
 
     /** Whether the current round is timed. */
@@ -102,25 +89,17 @@ public final class Pace {
         return timed instanceof Fallback;
     }
 
-    /** Whether the instance has taken so long that quick rounds will probably not finish it. */
-    public boolean hasTakenTooLong(long now) {
-        return firstTimeout > 0 && now - startedAt >= PATIENCE * firstTimeout;
-    }
-
     /**
      * A message came.
      *
      * @param isNews whether the sender had not been heard of in that round or a later one
-     * @param isEmpty whether it says only that the sender has nothing for this process
      */
-    public void heard(int from, int round, boolean isNews, boolean isEmpty, long now) {
+    public void heard(int from, int round, boolean isNews, long now) {
         if (retention != null && isNews && round <= current - kept) {
             retention.advanced();
         }
         if (timed != null) {
             timed.heard(from, round, isNews, now);
-        } else if (isEmpty && kept == 0) {
-            isCalled = true;
         }
     }
 
@@ -131,16 +110,15 @@ public final class Pace {
         }
     }
 
-    /** A round opens. Returns whether a block of the fallback begins with it. */
-    public boolean open(int round, long now) {
+    /**
+     * A round opens. Returns whether a block of the fallback begins with it.
+     *
+     * @param isSlow whether the instance has taken too long, here or at another process
+     * @param firstTimeout as for {@link #hasTakenTooLong}
+     */
+    public boolean open(int round, boolean isSlow, long firstTimeout, long now) {
         current = round;
-        if (timed == null && round < FIRST_PHASE) {
-            return false;
-        }
-        if (timed == null
-                && blocks != null
-                && (isCalled || hasTakenTooLong(now))
-                && order.phase(round) >= FIRST_PHASE) {
+        if (timed == null && blocks != null && isSlow && order.phase(round) >= FIRST_PHASE) {
             timed = new Fallback(regime, blocks, others, self, kept, now);
         }
         if (retention == null
@@ -162,7 +140,6 @@ public final class Pace {
 
     /** The timeout of the current round starts. */
     public void arm(long timeout, long now) {
-        firstTimeout = firstTimeout == 0 ? timeout : firstTimeout;
         if (timed != null) {
             timed.arm(timeout, now);
         }
@@ -212,9 +189,6 @@ public final class Pace {
 
     /** Whether a result that another process told can be believed. */
     public boolean isConfirmed(int from, Object value) {
-        if (regime.liars() == 0) {
-            return true;
-        }
         reports = reports == null ? new Reports(regime.liars()) : reports;
         return reports.confirm(from, value);
     }
