@@ -29,7 +29,7 @@ class RuleMutantsTest {
                 Arguments.of("progress.Fallback", "hasQuorum", true, Witness.UNHEARD_AMONG_LIARS),
                 Arguments.of("progress.Regime", "boundsLiars", false, Witness.LIAR_WITH_A_FAST_CLOCK),
                 Arguments.of("progress.Regime", "announcesAlways", false, Witness.SYNCHRONOUS_WITH_NOTHING_TO_SEND),
-                Arguments.of("progress.Pace", "isSynchronous", false, Witness.SYNCHRONOUS_WITH_A_SLOW_LINK),
+                Arguments.of("progress.SynchronousRounds", "isTimed", false, Witness.SYNCHRONOUS_WITH_A_SLOW_LINK),
                 Arguments.of("progress.Retention", "mayLeave", true, Witness.RESTART_DURING_AN_OUTAGE),
                 Arguments.of("progress.Retention", "isWanted", false, Witness.LEFT_BEHIND_AND_THEN_NEEDED),
                 Arguments.of("progress.Fallback", "repeatsTo", true, Witness.QUEUES_AFTER_A_PAUSE),
