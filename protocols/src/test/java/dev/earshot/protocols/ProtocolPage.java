@@ -164,10 +164,15 @@ final class ProtocolPage {
     /** The recorded verdicts. What all proofs have in common is said once, above the table. */
     private String proved() {
         List<MatchResult> verdicts = new ArrayList<>();
+        List<String> progress = new ArrayList<>();
         for (String line : Golden.lines("proofs/" + entry.name() + ".txt")) {
             Matcher verdict = VERDICT.matcher(line);
             if (verdict.matches()) {
                 verdicts.add(verdict.toMatchResult());
+            } else if (line.startsWith("progress: the ")) {
+                progress.add("- The " + line.substring("progress: the ".length()) + ".\n");
+            } else if (line.startsWith("warning: ")) {
+                progress.add("- Warning: " + line.substring("warning: ".length()) + ".\n");
             } else if (!line.startsWith("note: ")) {
                 throw new AssertionError(entry.name() + " has a verdict that its page cannot show: " + line);
             }
@@ -198,6 +203,10 @@ final class ProtocolPage {
                             ordered ? premises(verdict).replaceFirst("(; )?" + ORDERED + "$", "") : premises(verdict))
                     .map(cell -> cell.replace("|", "\\|"))
                     .collect(Collectors.joining(" | ", "| ", " |\n")));
+        }
+        if (!progress.isEmpty()) {
+            page.append("\nWhat termination needs [on a stable network](../progress.md):\n\n");
+            progress.forEach(page::append);
         }
         return page.toString();
     }
