@@ -19,7 +19,10 @@ import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
+import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
@@ -276,6 +279,10 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
             return new Execution.Undefined(
                     "the counterexample found among " + group(decoding) + " " + unscheduled.get());
         }
+        if (differs && indexes(relation)) {
+            return new Execution.Undefined("the counterexample found among " + group(decoding)
+                    + " does not reproduce; the search has only some of the integers that the round ranges over");
+        }
         throw new AssertionError("the model that refutes \"" + obligation.name() + "\" of " + protocol.name()
                 + " does not reproduce: the real code gives " + states + " and "
                 + violation.map(it -> "breaks \"" + it.claim() + "\"").orElse("breaks nothing") + "\n" + schedule
@@ -307,6 +314,15 @@ public final class Counterexamples<P extends RoundProcess<?, ?>> {
                         claims.stream().flatMap(claim -> claim.at().stream()).flatMap(at -> at.defined().stream()))
                 .filter(each -> isAbout(obligation, each))
                 .allMatch(Definedness::exact);
+    }
+
+    /** Whether the round quantifies over integers, of which a model has only some. */
+    private static boolean indexes(RoundRelation relation) {
+        return relation.updates().stream()
+                .anyMatch(update -> Rewriting.contains(
+                        update.value(),
+                        part -> part instanceof Bind bind
+                                && bind.variables().stream().anyMatch(it -> it.sort() == Sort.INT)));
     }
 
     /** Whether the round takes one of several messages, so that a model may take a different one than the code does. */

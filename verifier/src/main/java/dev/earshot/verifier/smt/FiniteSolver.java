@@ -121,6 +121,9 @@ final class FiniteSolver {
         Term goal = flattening.plain().goal().formula();
         wanted.add(Terms.not(goal));
         SearchDomains tried = new SearchDomains(sequent, wanted, n);
+        if (tried.isTooLarge()) {
+            return new Searched(new SearchResult.GaveUp(SearchDomains.TOO_MANY_KEYS, 0), true);
+        }
         boolean isSymmetric = isQuick && !tried.hasRing();
         Structure domains = tried.structure();
         return z3.unlessCancelled(CANCELLED, context -> {

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.smt;
 
+import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sequent;
 import dev.earshot.verifier.formula.Sequent.Labelled;
@@ -315,6 +316,27 @@ public final class Prover {
      */
     public SearchResult satisfiable(String name, List<Labelled> hypotheses, int n) {
         return finite.satisfy(name, hypotheses, n, settings.finite().perCheck());
+    }
+
+    /**
+     * About how many terms {@link #satisfiable} writes out for these formulas: each once for all values of its variables.
+     *
+     * @hidden
+     */
+    @Internal
+    public static double instances(List<Labelled> hypotheses, int n) {
+        return SearchDomains.of(new Sequent("size", hypotheses, new Labelled("false", Terms.or())), n)
+                .instances();
+    }
+
+    /**
+     * Whether the bounded check tries only a few integers for this sequent, which has too many keys.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean narrows(Sequent sequent) {
+        return SearchDomains.of(sequent, settings.nCheck()).isNarrowed();
     }
 
     /** The texts of the {@link #evidence}. */

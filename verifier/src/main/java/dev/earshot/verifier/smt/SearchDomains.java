@@ -12,9 +12,12 @@ import dev.earshot.verifier.formula.Sequent.Labelled;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.walk.TermMemo;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,11 +41,26 @@ final class SearchDomains {
     /** In larger groups only parameters are tried up to n + 1. */
     private static final int LARGE = 9;
 
+    /** Terms with so many integer variables may have at most so many instances. */
+    private static final int NESTED = 3;
+
+    private static final int MOST_NESTED = 60_000;
+
+    static final String TOO_MANY_KEYS = "too many combinations of keys";
+
+    private final Set<Term> parts = new HashSet<>();
+    private final Set<Term> nested = new HashSet<>();
+    /** How many integers are left, up to 2; 0 for all. */
+    private int narrowed;
+
     private final Set<Sort> sorts = new LinkedHashSet<>();
     /** Functions that yield numbers of others, as the phase does that of coordinators: without a gap. */
     private final Set<Function> indices = new LinkedHashSet<>();
 
     private final Map<Function, List<Long>> ranges = new HashMap<>();
+    /** The terms with which a quantified integer is compared. */
+    private final Set<Term> limits = new LinkedHashSet<>();
+
     private final int n;
     private final TreeSet<Long> far = new TreeSet<>();
     private long smallest = -1;
@@ -64,6 +82,40 @@ final class SearchDomains {
         }
         Rewriting.visit(sequent.goal().formula(), this::division);
         plain.forEach(formula -> Rewriting.visit(formula, this::part));
+        for (int count = 4; count >= 2 && isTooLarge(); count--) {
+            narrowed = count;
+        }
+    }
+
+    /** The domains for a sequent as it was stated, which tell about what its search costs. */
+    static SearchDomains of(Sequent sequent, int n) {
+        List<Term> formulas = new ArrayList<>(List.of(sequent.goal().formula()));
+        sequent.hypotheses().forEach(each -> formulas.add(each.formula()));
+        return new SearchDomains(sequent, formulas, n);
+    }
+
+    /** About how many terms a search writes out: each part of a formula once for all values of its variables. */
+    double instances() {
+        return instances(parts);
+    }
+
+    private double instances(Set<Term> of) {
+        int integers = of.isEmpty() ? 0 : structure().domain(Sort.INT).size();
+        return of.stream()
+                .mapToDouble(part -> part.free().stream()
+                        .mapToDouble(it -> it.sort() == Sort.INT ? integers : n)
+                        .reduce(1, (one, other) -> one * other))
+                .sum();
+    }
+
+    /** Whether it takes too long to write out the nested quantifiers over integers. No effort of the solver counts that. */
+    boolean isTooLarge() {
+        return instances(nested) > MOST_NESTED;
+    }
+
+    /** Whether only a few integers are tried, since it would be too large otherwise. */
+    boolean isNarrowed() {
+        return narrowed > 0;
     }
 
     private void division(Term part) {
@@ -72,6 +124,12 @@ final class SearchDomains {
 
     private void part(Term part) {
         sorts.add(part.sort());
+        if (!part.free().isEmpty()
+                && parts.add(part)
+                && part.free().size() >= NESTED
+                && part.free().stream().filter(it -> it.sort() == Sort.INT).count() >= NESTED) {
+            nested.add(part);
+        }
         if (!(part instanceof Apply apply)) {
             return;
         }
@@ -93,6 +151,7 @@ final class SearchDomains {
             symmetric |= ((Literal) apply.argument(0)).value() < 0 && mayBeNegative(apply.argument(1));
         } else if (apply.is(Operator.EQ) || apply.is(Operator.LE) || apply.is(Operator.LT)) {
             balanced(apply);
+            limited(apply);
         }
     }
 
@@ -128,6 +187,38 @@ final class SearchDomains {
         }
     }
 
+    private void limited(Apply comparison) {
+        for (int i = 0; i < 2; i++) {
+            if (comparison.argument(i) instanceof Var index && index.sort() == Sort.INT) {
+                Term limit = comparison.argument(1 - i);
+                limits.add(i == 0 && comparison.is(Operator.LT) ? Terms.add(limit, Terms.integer(-1)) : limit);
+            }
+        }
+    }
+
+    /** How large the number gets. The last index of a list that a step has made longer may be beyond all fields. */
+    private double most(Term number, TermMemo<Double> known) {
+        if (number instanceof Literal literal) {
+            return literal.value();
+        }
+        if (!(number instanceof Apply apply) || number == Terms.n()) {
+            return number instanceof Var ? largest() : n;
+        }
+        return known.of(apply, any -> {
+            if (apply.is(Operator.ADD)) {
+                return apply.arguments().stream()
+                        .mapToDouble(it -> most(it, known))
+                        .sum();
+            }
+            if (apply.is(Operator.MUL)) {
+                return Math.max(0, most(apply.argument(0), known) * most(apply.argument(1), known));
+            }
+            return apply.is(Operator.ITE)
+                    ? Math.max(most(apply.argument(1), known), most(apply.argument(2), known))
+                    : largest();
+        });
+    }
+
     /** Whether what the code computes, and not only counts or what is fixed for a run, makes the number. */
     private static boolean mayBeNegative(Term number) {
         return mayBeNegative(number, new TermMemo<>());
@@ -154,14 +245,17 @@ final class SearchDomains {
     }
 
     private long largest() {
-        return n > LARGE ? largest : Math.max(largest, n + 1);
+        return isNarrowed() ? Math.min(2, narrowed - 1) : n > LARGE ? largest : Math.max(largest, n + 1);
     }
 
     private long smallest() {
-        return symmetric ? Math.min(smallest, -largest()) : smallest;
+        return isNarrowed() ? largest() + 1 - narrowed : symmetric ? Math.min(smallest, -largest()) : smallest;
     }
 
     private Set<Long> far() {
+        if (isNarrowed()) {
+            return Set.of();
+        }
         Set<Long> all = new TreeSet<>(far);
         if (symmetric) {
             far.forEach(constant -> all.add(-constant));
@@ -172,7 +266,12 @@ final class SearchDomains {
     /** A structure with these domains, and without functions. */
     Structure structure() {
         TreeSet<Long> integers = new TreeSet<>();
-        for (long i = smallest(); i <= largest(); i++) {
+        TermMemo<Double> known = new TermMemo<>();
+        double last = limits.stream()
+                .mapToDouble(limit -> most(limit, known))
+                .filter(most -> !isNarrowed() && most <= largest() + 2 * NEAR)
+                .reduce(largest(), Math::max);
+        for (long i = smallest(); i <= last; i++) {
             integers.add(i);
         }
         for (long constant : far()) {
@@ -207,7 +306,7 @@ final class SearchDomains {
     }
 
     private List<Long> ranging(Function function) {
-        boolean fixed = function.role() == Role.PARAMETER;
+        boolean fixed = function.role() == Role.PARAMETER && !isNarrowed();
         TreeSet<Long> range = new TreeSet<>();
         for (long i = fixed ? -1 : smallest(); i <= (fixed ? Math.max(largest(), n + 1) : largest()); i++) {
             range.add(i);
@@ -220,6 +319,9 @@ final class SearchDomains {
 
     /** Why finding nothing means little, if it does: the formulas speak of integers that are not searched. */
     Optional<String> beyond() {
+        if (isNarrowed()) {
+            return Optional.of(TOO_MANY_KEYS);
+        }
         return far.isEmpty() || indices.isEmpty()
                 ? Optional.empty()
                 : Optional.of("numbers of coordinators near " + far.first() + " are not searched");

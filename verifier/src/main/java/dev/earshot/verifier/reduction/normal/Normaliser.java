@@ -28,7 +28,9 @@ public final class Normaliser {
         if (plain.functions().contains(Function.NUMBER)) {
             return plain;
         }
-        Sequent sorted = rewritten(rewritten(Cone.of(plain), Tallies::byValues), CountConditions::normalised);
+        Sequent sorted = rewritten(
+                rewritten(Cone.of(plain), Tallies::byValues),
+                part -> Endpoints.instantiated(CountConditions.normalised(part)));
         Set<Integer> mailboxes = new HashSet<>();
         for (Labelled each : Stream.concat(sorted.hypotheses().stream(), Stream.of(sorted.goal()))
                 .toList()) {
