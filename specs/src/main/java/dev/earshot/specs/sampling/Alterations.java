@@ -37,7 +37,7 @@ final class Alterations<P extends RoundProcess<?, ?>> {
                     .mapToObj(kind -> Domains.ofMessages(protocol, kind, n, inputs))
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw new ProtocolException(e.getMessage(), e);
+            throw CannotSample.since(e.getMessage());
         }
         this.keys = messages.stream()
                 .<Set<Object>>map(

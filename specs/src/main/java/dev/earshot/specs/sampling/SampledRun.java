@@ -4,7 +4,6 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProcessHost.RoundOrder;
-import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.GoodPhaseWatch;
@@ -63,7 +62,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
         int tries = 0;
         do {
             if (tries++ == Protocol.TRIES) {
-                throw protocol.noneGiven(n);
+                throw CannotSample.since(protocol.noneGiven(n).getMessage());
             }
             inputs.clear();
             coordinators.clear();
@@ -150,7 +149,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
     private HeardOfSets randomSets() {
         UnaryOperator<HeardOfSets> network = network();
         return run.reading("an assumption of " + protocol.name(), () -> source.next(run.now(), random, network))
-                .orElseThrow(() -> new ProtocolException("no heard-of sets found for round " + run.round() + " of "
+                .orElseThrow(() -> CannotSample.since("no heard-of sets found for round " + run.round() + " of "
                         + protocol.name() + " among " + run.n() + " in " + RoundSource.TRIES + " tries, under "
                         + source.names() + "; name a predicate that can generate them, or weaken the condition"));
     }
@@ -192,10 +191,14 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
         }
     }
 
+    Schedule schedule() {
+        return new Schedule(
+                protocol.type().getName(), protocol.parameters(), inputs, coordinators, coins.made(), rounds);
+    }
+
     /** Replays the recorded run, which ends in the same way if the code is deterministic. */
     private Trace executed(Violation expected) {
-        Schedule schedule = new Schedule(
-                protocol.type().getName(), protocol.parameters(), inputs, coordinators, coins.made(), rounds);
+        Schedule schedule = schedule();
         Trace trace = Trace.execute(protocol, schedule, expected.claim());
         if (trace.violation()
                 .map(found -> found.claim().equals(expected.claim()) && found.round() == expected.round())

@@ -1,13 +1,14 @@
 package dev.earshot.specs.sampling;
 
-import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,17 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** The same; the observer sees each run at the start of each round, and must not change it. */
     public Sample sample(IntPredicate progress, Consumer<Lockstep<P>> observer) {
-        return sample(0, progress, observer);
+        return sample(0, progress, observer, run -> {});
+    }
+
+    /**
+     * The same; the receiver gets the schedule of each run.
+     *
+     * @hidden
+     */
+    @Internal
+    public Sample sampleSchedules(IntPredicate progress, Consumer<Schedule> receiver) {
+        return sample(0, progress, run -> {}, run -> receiver.accept(run.schedule()));
     }
 
     /** Skips this many runs of the same seed and executes the following ones; {@link Sample#then} joins such parts. */
@@ -133,7 +144,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** The same, with the callback of {@link #sample(IntPredicate)}, which does not count the skipped runs. */
     public Sample sampleFrom(int first, IntPredicate progress) {
-        return sample(first, progress, run -> {});
+        return sample(first, progress, run -> {}, run -> {});
     }
 
     private List<Object> domain() {
@@ -141,11 +152,12 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
             return protocol.inputs().domain(values, n);
         } catch (IllegalArgumentException e) {
             // with this number of values there are too many inputs, or none
-            throw protocol.inputs().isKnown() ? new ProtocolException(e.getMessage(), e) : e;
+            throw protocol.inputs().isKnown() ? CannotSample.since(e.getMessage()) : e;
         }
     }
 
-    private Sample sample(int first, IntPredicate progress, Consumer<Lockstep<P>> observer) {
+    private Sample sample(
+            int first, IntPredicate progress, Consumer<Lockstep<P>> observer, Consumer<SampledRun<P>> ended) {
         List<Object> domain = domain();
         List<Assumption<P>> given =
                 under.map(Sampler::assumed).orElse(protocol.spec().assumptions());
@@ -170,6 +182,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
                     ? Optional.empty()
                     : Optional.of(exercises.get((first + run) % exercises.size()));
             failure = it.run(rounds, exercise);
+            ended.accept(it);
             done += it.rounds();
             run++;
             more = progress.test(run);

@@ -3,9 +3,10 @@ package dev.earshot.verifier.pipeline;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.verifier.Internals;
-import dev.earshot.verifier.Report;
 import dev.earshot.verifier.Report.ClaimReport;
+import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.diagnosis.ReportNotes;
+import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.obligation.Obligation;
 import dev.earshot.verifier.obligation.Obligations;
 import dev.earshot.verifier.pipeline.Proofs.Decision;
@@ -27,6 +28,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The tasks that follow the obligations. While one of these is open, they get little or nothing.
@@ -37,7 +39,9 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
     private final Context<P> context;
     private final Map<Obligation, Decision> decided;
     private final boolean isAllProved;
-    private final Meeting<P> meeting;
+    /** The cross-checks, if they could be queued before the verdicts are known. */
+    private final Optional<CrossChecks<P>> early;
+
     private final Map<String, Future<Optional<Trace>>> reaching = new LinkedHashMap<>();
     private final Map<String, Future<Optional<Trace>>> starting = new LinkedHashMap<>();
     private final Optional<BranchNotes> branches;
@@ -47,15 +51,14 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
         this.context = context;
         this.decided = decided;
         this.isAllProved = isAllProved;
-        this.meeting = new Meeting<>(
-                context.instances,
-                context.options.states(),
-                context.results,
-                () -> List.of(context.code.ofAll(), context.read),
-                context.scheduler);
-        if (isAllProved && !context.obligations.isEmpty()) {
-            meeting.start();
-        }
+        this.early = isAllProved && !context.obligations.isEmpty() && !context.scheduler.isCancelled()
+                ? Optional.of(new CrossChecks<>(
+                        context,
+                        Proved.of(Stream.concat(
+                                        context.system.claims().stream().map(StatedClaim::name),
+                                        context.system.terminations().stream().map(GoodRounds::name))
+                                .toList())))
+                : Optional.empty();
         for (StatedClaim claim : context.system.claims()) {
             if (claim.kind() == StatedClaim.Kind.REACHABLE) {
                 reaching.put(claim.name(), search(claim.name(), runs -> runs.reaching(claim, isAllProved)));
@@ -112,11 +115,9 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
             }
         });
         List<ClaimReport> claims = conclusions.claims();
-        if (claims.stream().anyMatch(Meeting::isProved)) {
-            meeting.start();
-        }
+        Optional<CrossChecks<P>> checks = crossChecks(claims);
         List<ClaimReport> advised = context.scheduler.isCancelled() ? claims : advice.apply(claims);
-        List<Report.Explored> explored = meeting.of(claims);
+        CrossChecks.Done done = checks.map(CrossChecks::await).orElse(new CrossChecks.Done(List.of(), List.of()));
         List<String> notes = new ArrayList<>();
         if (!context.obligations.isEmpty()) {
             notes.addAll(Conclusions.constraints(context.system));
@@ -134,14 +135,41 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
         return new Verdicts(
                 decided,
                 advised.stream().map(runs::withUnscheduled).toList(),
-                explored,
+                done.explored(),
                 ReportNotes.joined(List.of(
                         notes,
                         branches.map(BranchNotes::await).orElse(List.of()),
                         searched,
-                        ReportNotes.onSelfChecks(Meeting.note(explored).stream().toList()))),
+                        ReportNotes.onSelfChecks(unsearched()),
+                        done.notes())),
                 context.lemmas,
                 Optional.empty());
+    }
+
+    /** The cross-checks of the proved claims, if there is one. */
+    private Optional<CrossChecks<P>> crossChecks(List<ClaimReport> claims) {
+        List<String> proved = claims.stream()
+                .filter(claim -> claim.verdict() instanceof Verdict.Proved)
+                .map(ClaimReport::name)
+                .toList();
+        if (proved.isEmpty() || context.scheduler.isCancelled()) {
+            return Optional.empty();
+        }
+        return early.or(() -> Optional.of(new CrossChecks<>(context, Proved.of(proved))));
+    }
+
+    /** A note if the bounded check of some obligations would have cost too much. */
+    private List<String> unsearched() {
+        boolean hasKeys = context.system.functions().stream()
+                .anyMatch(it -> it.parameters().size() > 1 && it.parameters().contains(Sort.INT));
+        long count = decided.keySet().stream()
+                .filter(it ->
+                        hasKeys && context.prover.narrows(it.alternatives().get(0)))
+                .count();
+        return count == 0
+                ? List.of()
+                : List.of("the bounded check tried at most four integers for " + count + " of " + decided.size()
+                        + " obligations, which have too many combinations of keys");
     }
 
     /** Assumptions and conditions that are known to be possible in larger groups only. */

@@ -151,6 +151,12 @@ final class Translation<P extends RoundProcess<?, ?>> {
                     + " code, since a constructor does not accept their values; more cases make up for that");
         }
         notes.addAll(Workers.result(forms.orElseThrow()).notes());
+        int leftOut = sum(all, Reached::leftOut);
+        if (leftOut > 0) {
+            notes.add("translation validation compared " + leftOut + " of the "
+                    + sum(all, each -> each.random() + each.aimed())
+                    + " cases of rounds and statements in part or not at all, since they would cost too much");
+        }
         premises.values().forEach(Workers::result);
         List<String> missed = new ArrayList<>();
         all.forEach(each -> missed.addAll(each.missed()));

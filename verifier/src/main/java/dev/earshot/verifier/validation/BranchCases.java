@@ -26,6 +26,11 @@ import org.jspecify.annotations.NullMarked;
 public final class BranchCases {
     private static final int LARGEST = 3;
 
+    /** About how many units of the solver take as long as it does to hand it one instance of a term. */
+    private static final int INSTANCE_EFFORT = 400;
+
+    private static final int MOST_INSTANCES = 20_000;
+
     /**
      * What all cases of a validator reached.
      *
@@ -38,6 +43,7 @@ public final class BranchCases {
      * @param missed the rest, by their places in {@link Validator#ways}
      * @param passedOver how many more conditions were not looked at
      * @param outOfRange results that were not compared because an integer overflowed
+     * @param leftOut how many cases were not compared, or only in part, since that would cost too much
      */
     public record Reached(
             int random,
@@ -48,7 +54,8 @@ public final class BranchCases {
             int nowhere,
             List<Integer> missed,
             int passedOver,
-            long outOfRange) {}
+            long outOfRange,
+            int leftOut) {}
 
     private final Prover prover;
     private final TransitionSystem system;
@@ -93,7 +100,8 @@ public final class BranchCases {
                 nowhere,
                 missed,
                 result.passedOver(),
-                result.outOfRange());
+                result.outOfRange(),
+                result.leftOut());
     }
 
     private boolean isOpen(Way way) {
@@ -104,8 +112,7 @@ public final class BranchCases {
     private boolean leadsTo(Way way) {
         int none = 0;
         for (int n = 1; n <= LARGEST && effort <= most; n++) {
-            SearchResult search = prover.satisfiable("a case for " + way, premises(way), n);
-            effort += search.effort();
+            SearchResult search = search(way, premises(way), n);
             if (search instanceof SearchResult.Found found) {
                 validator.run(found.structure(), way.round());
                 if (!isOpen(way) || leadsToWhenAllSend(way, n)) {
@@ -119,6 +126,17 @@ public final class BranchCases {
         return none == LARGEST;
     }
 
+    /** Writing the formulas out for the solver costs effort too, and is not begun if it would cost too much. */
+    private SearchResult search(Way way, List<Labelled> premises, int n) {
+        double instances = Prover.instances(premises, n);
+        if (instances > MOST_INSTANCES) {
+            return new SearchResult.GaveUp("the formulas are too large", 0);
+        }
+        SearchResult search = prover.satisfiable("a case for " + way, premises, n);
+        effort += (long) (INSTANCE_EFFORT * instances) + search.effort();
+        return search;
+    }
+
     /** Nobody hears of a process whose {@code send} throws, so a case in which one does may miss the way. */
     private boolean leadsToWhenAllSend(Way way, int n) {
         RoundRelation round = system.rounds().get(way.round());
@@ -129,8 +147,7 @@ public final class BranchCases {
         if (validator.executesRounds() && !sending.isEmpty()) {
             List<Labelled> premises = premises(way);
             premises.addAll(sending);
-            SearchResult search = prover.satisfiable("a case for " + way, premises, n);
-            effort += search.effort();
+            SearchResult search = search(way, premises, n);
             if (search instanceof SearchResult.Found found) {
                 validator.run(found.structure(), way.round());
             }

@@ -47,9 +47,7 @@ final class Choices {
         this.used = new int[world.n];
         this.tossed = new int[world.n];
         for (int p = 0; p < world.n; p++) {
-            List<Boolean> own = new ArrayList<>();
-            coins.forEach(coin -> own.add(world.random.nextBoolean()));
-            tosses.add(own);
+            tosses.add(world.tosses(p, coins.size()));
         }
     }
 

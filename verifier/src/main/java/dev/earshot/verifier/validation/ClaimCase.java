@@ -238,7 +238,7 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
         }
 
         private void equal(StatedClaim read, Call call, Moved.Said said, BooleanSupplier code) {
-            if (call.repeats(said) || !world.affords(said.formula()) || !world.affords(said.inRange())) {
+            if (call.repeats(said) || !comparison.affords(said.formula()) || !comparison.affords(said.inRange())) {
                 return;
             }
             call.run(code);
@@ -262,11 +262,11 @@ final class ClaimCase<P extends RoundProcess<?, ?>> {
         private void compare(
                 String what, StatedClaim.At at, Map<Var, Value> variables, Call call, BooleanSupplier code) {
             List<Object> terms = List.of(at.formula(), at.defined());
-            if (call.repeats(terms) || !world.affords(at.formula())) {
+            if (call.repeats(terms) || !comparison.affords(at.formula())) {
                 return;
             }
             for (Definedness each : at.defined()) {
-                if (!world.affords(each.condition())) {
+                if (!comparison.affords(each.condition())) {
                     return;
                 }
             }

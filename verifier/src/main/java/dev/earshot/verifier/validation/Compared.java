@@ -6,6 +6,7 @@ import dev.earshot.specs.values.Uncopyable;
 import dev.earshot.verifier.formula.Bind;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Sort;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.formula.structure.Evaluator;
 import dev.earshot.verifier.formula.structure.Structure;
@@ -23,6 +24,8 @@ final class Compared {
     private final Coverage coverage;
     private long made;
     private long outOfRange;
+    private boolean isAllDefined = true;
+    private boolean isWhole = true;
 
     Compared(String subject, World world, Coverage coverage) {
         this.coverage = coverage;
@@ -33,13 +36,34 @@ final class Compared {
     /** Looks which conditions turn out how. */
     void look(Root.Stage stage, int round, Structure structure) {
         if (world.isLookedAt()) {
-            coverage.look(stage, round, structure, world::affords);
+            coverage.look(stage, round, structure, world);
         }
     }
 
     /** How many results were not compared, since an integer leaves its type. */
     long outOfRange() {
         return outOfRange;
+    }
+
+    /** Whether no operation has failed, by the code or as read. */
+    boolean isAllDefined() {
+        return isAllDefined;
+    }
+
+    /** Takes down that a part of the case is not compared, since that would cost too much. */
+    void leaveOut() {
+        isWhole = false;
+    }
+
+    boolean isWhole() {
+        return isWhole;
+    }
+
+    /** Whether the term can be evaluated in this case; if not, it is left out. */
+    boolean affords(Term term) {
+        boolean affords = world.affords(term);
+        isWhole &= affords;
+        return affords;
     }
 
     long made() {
@@ -115,6 +139,7 @@ final class Compared {
             throw new AssertionError(context(what + " did not throw, but this is false as read: " + certain));
         }
         outOfRange += inRange ? 0 : 1;
+        isAllDefined &= thrown == null && broken == null;
         return thrown == null && inRange;
     }
 

@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -33,6 +32,8 @@ final class Coverage {
         private final Root root;
         private final Way[] ways;
         private final boolean[] seen = new boolean[2];
+        /** The effort of looking for its ways so far. */
+        private long effort;
 
         Condition(Root root, Term term, List<Var> variables, List<Term> reached) {
             this.root = root;
@@ -53,6 +54,11 @@ final class Coverage {
     /** So are those after which what is to be evaluated in each case would have more parts than this. */
     private static final int MOST_PARTS = 300_000;
 
+    /** The effort for one look at a way, and for all looks at all ways. */
+    private static final long LOOK = 100_000;
+
+    private static final long ALL_LOOKS = 5_000_000;
+
     private final Map<Term, Condition> conditions = new LinkedHashMap<>();
     private int parts;
     private int passedOver;
@@ -69,14 +75,23 @@ final class Coverage {
     }
 
     /** Looks which ways are taken where the code of this stage of this round runs, as far as it can be afforded. */
-    void look(Root.Stage stage, int round, Structure structure, Predicate<Term> affords) {
+    void look(Root.Stage stage, int round, Structure structure, World world) {
         for (Condition condition : conditions.values()) {
             if (condition.root.stage() == stage && condition.root.round() == round) {
-                for (int i = 0; i < condition.seen.length; i++) {
-                    Term reached = condition.ways[i].reached();
-                    condition.seen[i] |= !condition.seen[i] && affords.test(reached) && holds(reached, structure);
-                }
+                look(condition, 0, structure, world);
+                look(condition, 1, structure, world);
             }
+        }
+    }
+
+    private void look(Condition condition, int way, Structure structure, World world) {
+        Term reached = condition.ways[way].reached();
+        // the case for a branch is always looked at, since it tells whether the search is over
+        boolean isAfforded = world.isGiven() || condition.effort <= ALL_LOOKS / conditions.size();
+        if (!condition.seen[way] && isAfforded && world.affords(reached)) {
+            long before = world.meter.used();
+            world.meter.within(LOOK, () -> condition.seen[way] = holds(reached, structure));
+            condition.effort += world.meter.used() - before;
         }
     }
 

@@ -89,18 +89,22 @@ final class Drawing {
         return random.nextBoolean() ? POWERS[random.nextInt(POWERS.length)] : random.nextInt(Long.SIZE - 1);
     }
 
-    /** How many processes: few, or so many that what is written for few shows. */
-    int n(boolean large) {
+    /**
+     * How many processes: few, or so many that what is written for few shows.
+     *
+     * @param hasCollections whether states hold some; a case then costs far more
+     */
+    int n(boolean large, boolean hasCollections) {
         if (!large) {
             return 1 + random.nextInt(aims.isExtreme() ? LARGEST_EXTREME_N : LARGEST_SMALL_N);
         }
         List<Long> mentioned = aims.integers().stream()
-                .filter(each -> each >= LARGEST_SMALL_N && each < LARGEST_N)
+                .filter(each -> each >= LARGEST_SMALL_N && each < (hasCollections ? LARGEST_N / 10 : LARGEST_N))
                 .toList();
         if (!mentioned.isEmpty() && random.nextBoolean()) {
             return (int) (mentioned.get(random.nextInt(mentioned.size())) + random.nextInt(3));
         }
-        int most = random.nextInt(FEW) == 0 ? LARGEST_N / 2 : LARGEST_N / 6;
+        int most = hasCollections ? LARGEST_SMALL_N + 1 : random.nextInt(FEW) == 0 ? LARGEST_N / 2 : LARGEST_N / 6;
         return LARGEST_SMALL_N + 1 + random.nextInt(most);
     }
 

@@ -25,9 +25,26 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
     private final Compared comparison;
     private final List<Object> inputs = new ArrayList<>();
     private final List<P> processes = new ArrayList<>();
+    private final RoundCase.Hosts<P> hosts;
     private Structure tossed;
 
+    /** For new processes. */
     InitialCase(Protocol<P> protocol, List<TransitionSystem> forms, World world, Compared comparison) {
+        this(
+                protocol,
+                forms,
+                world,
+                comparison,
+                (p, coins) -> protocol.host(world.n, Pid.of(p), world::coordinator, coins));
+    }
+
+    InitialCase(
+            Protocol<P> protocol,
+            List<TransitionSystem> forms,
+            World world,
+            Compared comparison,
+            RoundCase.Hosts<P> hosts) {
+        this.hosts = hosts;
         this.protocol = protocol;
         this.system = forms.get(0);
         TransitionSystem last = forms.get(forms.size() - 1);
@@ -58,7 +75,7 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
         tossed = steps.get(0).before();
         boolean constantsFit = true;
         for (int p : world.watched) {
-            ProcessHost<P> host = protocol.host(world.n, Pid.of(p), world::coordinator, choices.coins());
+            ProcessHost<P> host = hosts.host(p, choices.coins());
             Object input = inputs.get(p);
             Throwable thrown = Compared.thrownBy(() -> host.init(input));
             if (thrown == null) {
@@ -96,10 +113,7 @@ final class InitialCase<P extends RoundProcess<?, ?>> {
         Structure.Builder builder = known.toBuilder();
         for (int p = 0; p < world.n; p++) {
             int process = p;
-            Object input = system.initial()
-                    .input()
-                    .map(layout -> world.sample(layout, process, Tense.NOW))
-                    .orElse(null);
+            Object input = world.input(p);
             inputs.add(input);
             system.initial()
                     .input()

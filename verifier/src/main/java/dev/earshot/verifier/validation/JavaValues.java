@@ -70,6 +70,11 @@ public final class JavaValues {
 
         /** The same of a truth value. */
         boolean coin();
+
+        /** For how many more elements than usual a list has indices. */
+        default int width() {
+            return 0;
+        }
     }
 
     /** Puts the object into the functions of the layout, for one process; what it leaves open is filled in. */

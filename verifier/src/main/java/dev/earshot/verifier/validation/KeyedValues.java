@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyedValues {
     private static final int LONGEST = 10_000;
 
-    /** Integer variables range over this many indices beyond n, which covers the lists that a step builds of drawn ones. */
+    /** Integer variables range over this many indices beyond n, which covers most lists that a step builds. */
     private static final int SPARE_INDICES = 12;
 
     private KeyedValues() {}
@@ -50,7 +50,7 @@ final class KeyedValues {
         @Nullable Object[] parts = collection == null ? new Object[0] : Parts.of(collection);
         if (layout.origin().isIndexed()) {
             builder.set(moment.of(layout.extent()), at, new Value.Int(parts.length));
-            builder.alsoIntegers(0, (long) parts.length + filling.n() + SPARE_INDICES);
+            builder.alsoIntegers(0, (long) parts.length + filling.n() + SPARE_INDICES + filling.width());
         }
         for (int i = 0; i < parts.length; i++) {
             List<Value> entry = new ArrayList<>(at);
@@ -205,16 +205,21 @@ final class KeyedValues {
                 .toList();
     }
 
-    private static List<List<Value>> tuples(JavaValues.Reading reading, List<Sort> sorts) {
-        List<List<Value>> tuples = List.of(List.of());
-        for (Sort sort : sorts) {
-            List<Value> domain = reading.domains().apply(sort);
-            tuples = tuples.stream()
-                    .flatMap(tuple -> domain.stream()
-                            .map(value -> Stream.concat(tuple.stream(), Stream.of(value))
-                                    .toList()))
-                    .toList();
-        }
-        return tuples;
+    /** They are made one by one, so that a meter can end the work before they fill the memory. */
+    private static Iterable<List<Value>> tuples(JavaValues.Reading reading, List<Sort> sorts) {
+        List<List<Value>> domains = sorts.stream().map(reading.domains()).toList();
+        long count = (long) domains.stream().mapToDouble(List::size).reduce(1, (one, other) -> one * other);
+        return () -> LongStream.range(0, count)
+                .mapToObj(number -> {
+                    Value[] tuple = new Value[domains.size()];
+                    long rest = number;
+                    for (int i = tuple.length - 1; i >= 0; i--) {
+                        tuple[i] =
+                                domains.get(i).get((int) (rest % domains.get(i).size()));
+                        rest /= domains.get(i).size();
+                    }
+                    return List.of(tuple);
+                })
+                .iterator();
     }
 }

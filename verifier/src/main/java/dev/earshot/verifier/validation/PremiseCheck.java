@@ -46,6 +46,9 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
     /** One step is executed for so many cases of translation validation. */
     private static final int SHARE = 10;
 
+    /** The effort for one step, in the units of a meter. */
+    private static final long MOST_EFFORT = 500_000;
+
     private final Protocol<P> protocol;
     private final TransitionSystem read;
     private final TransitionSystem simplified;
@@ -96,7 +99,11 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
             World.Common common = World.Common.of(simplified, read.variables(), aims, List.of(Tense.NOW));
             int made = 0;
             for (int i = 0; i < (cases + SHARE - 1L) / SHARE && !cancelled.getAsBoolean(); i++) {
-                made += executes(common, seed + i, i % read.rounds().size()) ? 1 : 0;
+                int step = i;
+                boolean[] isMade = {false};
+                common = common.wideEnough(tried -> isMade[0] =
+                        executes(tried, seed + step, step % read.rounds().size()));
+                made += isMade[0] ? 1 : 0;
             }
             return made;
         });
@@ -109,8 +116,7 @@ public final class PremiseCheck<P extends RoundProcess<?, ?>> {
                     ? protocol
                     : instances.computeIfAbsent(
                             Map.copyOf(world.parameters), any -> protocol.withParameters(world.parameters));
-            new Step(instance, world, seed).check();
-            return true;
+            return world.meter.within(MOST_EFFORT, new Step(instance, world, seed)::check);
         } catch (JavaValues.Rejected | ProtocolException | ArithmeticException e) {
             // a constructor rejects the values, or a term is beyond long
             return false;

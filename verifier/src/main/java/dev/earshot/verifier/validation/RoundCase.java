@@ -47,7 +47,25 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     /** What arrives, by receiver and sender, where messages may be altered. */
     private Object[][] arrived = {};
 
+    private final Hosts<P> hosts;
+
+    /** Gives the process whose code runs, and sets the coins that it tosses. */
+    interface Hosts<P extends RoundProcess<?, ?>> {
+        ProcessHost<P> host(int p, Coins coins);
+    }
+
+    /** For new processes in the states of the case. */
     RoundCase(Protocol<P> protocol, List<TransitionSystem> forms, World world, Compared comparison) {
+        this(protocol, forms, world, comparison, (p, coins) -> {
+            ProcessHost<P> host = protocol.host(world.n, Pid.of(p), world::coordinator, coins);
+            protocol.fields().restore(host.process(), world.states.get(Tense.NOW)[p]);
+            host.moveTo(world.round());
+            return host;
+        });
+    }
+
+    RoundCase(Protocol<P> protocol, List<TransitionSystem> forms, World world, Compared comparison, Hosts<P> hosts) {
+        this.hosts = hosts;
         this.protocol = protocol;
         this.world = world;
         this.comparison = comparison;
@@ -80,8 +98,10 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         } else if (!threw.isEmpty()) {
             world.hear(HeardOfSets.of(heard), arrived);
         }
-        if (world.n <= Drawing.LARGEST_SMALL_N || cost(round(forms.get(0))) <= AFFORDED) {
+        if (world.watched.length == world.n || cost(round(forms.get(0))) <= AFFORDED) {
             update();
+        } else {
+            comparison.leaveOut();
         }
     }
 
@@ -136,13 +156,6 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         }
     }
 
-    private ProcessHost<P> host(int p, Coins coins) {
-        ProcessHost<P> host = protocol.host(world.n, Pid.of(p), world::coordinator, coins);
-        protocol.fields().restore(host.process(), world.states.get(Tense.NOW)[p]);
-        host.moveTo(world.round());
-        return host;
-    }
-
     private static List<Definedness> defined(RoundRelation round, Var process) {
         List<Definedness> own = new ArrayList<>();
         for (Definedness each : round.defined()) {
@@ -157,7 +170,7 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
     private boolean send(int q, Structure before) {
         Outgoing<Object> out = new Outgoing<>(world.n);
         sent.add(out);
-        ProcessHost<P> host = host(q, Coins.none());
+        ProcessHost<P> host = hosts.host(q, Coins.none());
         Throwable thrown = Compared.thrownBy(() -> host.send(out));
         boolean goesOn = true;
         for (TransitionSystem form : forms) {
@@ -229,7 +242,6 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
         }
         Choices choices = steps.get(0).choices();
         for (int p : world.watched) {
-            ProcessHost<P> host = host(p, choices.coins());
             Incoming<Object> slots = new Incoming<>(world.n);
             for (Pid q : world.heardOf().of(Pid.of(p))) {
                 Object message = arrived.length == 0 ? sent.get(q.index()).to(p) : arrived[p][q.index()];
@@ -239,7 +251,8 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
             }
             Throwable asking = round(forms.get(0)).waiting().isEmpty()
                     ? null
-                    : Compared.thrownBy(() -> host(p, Coins.none()).enough(slots.mailbox()));
+                    : Compared.thrownBy(() -> hosts.host(p, Coins.none()).enough(slots.mailbox()));
+            ProcessHost<P> host = hosts.host(p, choices.coins());
             Throwable thrown = Compared.thrownBy(() -> host.update(slots.mailbox()));
             for (States.Step step : steps) {
                 inSomeOrder(p, step, tried -> compareUpdate(p, host.process(), tried, asking, thrown));
@@ -281,5 +294,6 @@ final class RoundCase<P extends RoundProcess<?, ?>> {
             tried = States.Step.of(
                     step.form(), other, other.made(world.structure(), round.operators()), round.updates());
         }
+        comparison.leaveOut();
     }
 }

@@ -3,8 +3,6 @@ package dev.earshot.verifier.validation;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.lockstep.Protocol;
-import dev.earshot.verifier.formula.Function;
-import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Tense;
@@ -53,6 +51,15 @@ public final class Validator<P extends RoundProcess<?, ?>> {
 
     private static final double CHANGED = 0.15;
 
+    /**
+     * The effort that a random case may take on average, and at most, in the units of a meter. Large groups have a
+     * budget of their own, so that costly small ones do not crowd them out.
+     */
+    private static final long SMALL_EFFORT = 8_000;
+
+    private static final long LARGE_EFFORT = 300_000;
+    private static final long MOST_EFFORT = 3_000_000;
+
     /** Which code is compared. */
     private enum Scope {
         WHOLE,
@@ -77,6 +84,9 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     private int impossible;
     private long outOfRange;
     private long comparisons;
+    private int leftOut;
+    /** The effort that is left for small groups, and for large ones. No case begins while it is negative. */
+    private final long[] credit = new long[2];
 
     /** A system with its claims as obligations say them. */
     record Form(TransitionSystem system, Moved moved) {}
@@ -127,6 +137,7 @@ public final class Validator<P extends RoundProcess<?, ?>> {
      * @param ways how many ways the conditions in what was read can turn out, two each
      * @param open those that no case led to
      * @param passedOver how many more conditions there are, which are not looked at since that would cost too much
+     * @param leftOut how many cases were not compared, or only in part, for the same reason
      */
     public record Result(
             int random,
@@ -136,7 +147,8 @@ public final class Validator<P extends RoundProcess<?, ?>> {
             long outOfRange,
             int ways,
             List<Way> open,
-            int passedOver) {
+            int passedOver,
+            int leftOut) {
         /** All cases. */
         public int cases() {
             return random + given;
@@ -195,23 +207,24 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         World.Common any = common(read);
         // the rounds divide the cases among them
         int step = round.isPresent() ? read.rounds().size() : 1;
-        for (int i = 0; i < cases && !cancelled.getAsBoolean(); i++) {
+        // a round with few cases gets a large group as one more
+        int all = cases + (round.isPresent() && random + cases < LARGE ? 1 : 0);
+        for (int i = 0; i < all && !cancelled.getAsBoolean(); i++) {
             long number = seed + (long) random * step + round.orElse(0);
             group.forEach(each -> each.random++);
-            boolean large = random % LARGE == 0
-                    && repaired.system().functions().stream().allMatch(Validator::isOfTwoProcessesAtMost);
+            boolean large = random % LARGE == 0 || i == cases;
             boolean isLookedAt = random <= LOOKED_AT / step;
-            compare(
+            repaired = repaired.wideEnough(tried -> compare(
                     group,
                     forms.size(),
                     "seed " + number,
-                    () -> new World(repaired, new SplittableRandom(number), round, large, isLookedAt));
+                    () -> new World(tried, new SplittableRandom(number), round, large, isLookedAt)));
             if (hasNull && random % WITH_NULL == 1) {
-                compare(
+                any = any.wideEnough(tried -> compare(
                         group,
                         1,
                         "seed " + number + " with any null",
-                        () -> new World(any, new SplittableRandom(~number), round, false, true));
+                        () -> new World(tried, new SplittableRandom(~number), round, false, true)));
             }
         }
     }
@@ -235,11 +248,11 @@ public final class Validator<P extends RoundProcess<?, ?>> {
             for (int i = 0; i <= VARIANTS; i++) {
                 long number = seed + given++;
                 double changed = i == 0 ? 0 : CHANGED;
-                compare(
+                common = common.wideEnough(tried -> compare(
                         List.of(this),
                         1,
                         "a case made for a branch, seed " + number,
-                        () -> new World(common, new SplittableRandom(number), structure, round, changed));
+                        () -> new World(tried, new SplittableRandom(number), structure, round, changed)));
             }
             return null;
         });
@@ -263,28 +276,60 @@ public final class Validator<P extends RoundProcess<?, ?>> {
     /** What was compared so far. */
     public Result result() {
         return new Result(
-                random, given, comparisons, impossible, outOfRange, coverage.ways(), open(), coverage.passedOver());
+                random,
+                given,
+                comparisons,
+                impossible,
+                outOfRange,
+                coverage.ways(),
+                open(),
+                coverage.passedOver(),
+                leftOut);
     }
 
-    /** Compares the first so many forms of each validator in one case. */
-    private void compare(List<Validator<P>> group, int count, String which, Supplier<World> making) {
+    /** Compares the first so many forms of each validator in one case, and tells whether the effort sufficed. */
+    private boolean compare(List<Validator<P>> group, int count, String which, Supplier<World> making) {
         World world;
         try {
             world = making.get();
         } catch (JavaValues.Rejected | ArithmeticException e) {
             group.forEach(each -> each.impossible++);
-            return;
+            return true;
         }
+        int size = world.n > Drawing.LARGEST_SMALL_N ? 1 : 0;
+        List<Validator<P>> solvent = new ArrayList<>();
+        for (Validator<P> each : group) {
+            each.credit[size] += size == 0 ? SMALL_EFFORT : LARGE_EFFORT;
+            if (each.credit[size] >= 0) {
+                solvent.add(each);
+            } else {
+                each.leftOut++;
+            }
+        }
+        return !solvent.isEmpty() && compare(solvent, count, which, world, size);
+    }
+
+    private boolean compare(List<Validator<P>> group, int count, String which, World world, int size) {
         String subject = protocol.name() + ", " + which;
         List<ClaimCase<P>> claims = new ArrayList<>();
         Compared common = new Compared(subject, world, coverage);
-        attempt(group, common, () -> compare(world, forms.subList(0, count), common, claims));
-        for (ClaimCase<P> state : claims) {
-            for (Validator<P> each : group) {
-                Compared own = new Compared(subject, world, each.coverage);
-                attempt(List.of(each), own, () -> state.compare(each.forms.subList(0, count), own));
-            }
+        boolean ended = world.meter.within(
+                MOST_EFFORT,
+                () -> attempt(group, common, () -> compare(world, forms.subList(0, count), common, claims)));
+        boolean allEnded = ended;
+        long shared = world.meter.used();
+        for (Validator<P> each : group) {
+            long before = world.meter.used();
+            Compared own = new Compared(subject, world, each.coverage);
+            boolean ownEnded = world.meter.within(
+                    MOST_EFFORT,
+                    () -> claims.forEach(state ->
+                            attempt(List.of(each), own, () -> state.compare(each.forms.subList(0, count), own))));
+            each.credit[size] -= shared + world.meter.used() - before;
+            each.leftOut += ended && ownEnded && common.isWhole() && own.isWhole() ? 0 : 1;
+            allEnded &= ownEnded;
         }
+        return allEnded;
     }
 
     private void attempt(List<Validator<P>> group, Compared comparison, Runnable comparing) {
@@ -332,11 +377,5 @@ public final class Validator<P extends RoundProcess<?, ?>> {
         if (scope != Scope.ROUND) {
             claims.add(new ClaimCase<>(instance, world));
         }
-    }
-
-    /** Other functions, which are those of collections, take too long in large groups. */
-    private static boolean isOfTwoProcessesAtMost(Function function) {
-        return function.parameters().size() <= 2
-                && function.parameters().stream().allMatch(Sort.PID::equals);
     }
 }

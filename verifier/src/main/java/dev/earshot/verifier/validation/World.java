@@ -4,16 +4,21 @@ import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.PidSet;
+import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Limits;
+import dev.earshot.specs.lockstep.RecordedCoins;
+import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
 import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.structure.Evaluator;
+import dev.earshot.verifier.formula.structure.Meter;
 import dev.earshot.verifier.formula.structure.Structure;
 import dev.earshot.verifier.formula.structure.Value;
 import dev.earshot.verifier.formula.walk.Cost;
+import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Layout;
 import dev.earshot.verifier.transition.StateVariable;
 import dev.earshot.verifier.transition.StatedClaim;
@@ -33,6 +38,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,7 +51,11 @@ final class World implements JavaValues.Filling {
     private static final int WATCHED = 2;
     private static final double AFFORDED = 30_000;
 
+    /** Where no list or key of a state says more, variables range over one of these numbers of further integers. */
+    private static final List<Integer> WIDTHS = List.of(0, 40, 300, 2_000);
+
     final RandomGenerator random;
+    final Meter meter;
     final TransitionSystem system;
     final int n;
     final int phase;
@@ -60,6 +70,7 @@ final class World implements JavaValues.Filling {
     private final Common common;
     private final Drawing drawing;
     private final Optional<Structure> given;
+    private final Optional<Live> live;
     private final double changed;
     private final boolean isLookedAt;
     private final int values;
@@ -83,6 +94,7 @@ final class World implements JavaValues.Filling {
      * @param constrained by invariant about null, the places of the variables that it speaks of
      * @param sorts those of the fields and the input
      * @param choices a cache for {@link World#choicesIn}
+     * @param width over how many further integers variables range
      */
     record Common(
             TransitionSystem system,
@@ -91,7 +103,8 @@ final class World implements JavaValues.Filling {
             List<Tense> moments,
             List<List<Integer>> constrained,
             List<Sort> sorts,
-            Map<Term, List<Function>> choices) {
+            Map<Term, List<Function>> choices,
+            int width) {
         static Common of(TransitionSystem system, List<StateVariable> written, Aims aims, List<Tense> moments) {
             List<List<Integer>> constrained = new ArrayList<>();
             for (StatedClaim fact : system.presence()) {
@@ -108,8 +121,135 @@ final class World implements JavaValues.Filling {
                     .flatMap(it -> Stream.concat(Stream.of(it.result()), it.parameters().stream()))
                     .distinct()
                     .toList();
-            return new Common(system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>());
+            return new Common(system, written, aims, moments, constrained, sorts, new ConcurrentHashMap<>(), 0);
         }
+
+        /** Whether a state has functions of other things than one or two processes. */
+        boolean hasCollections() {
+            return system.functions().stream()
+                    .anyMatch(it -> it.parameters().size() > 2
+                            || !it.parameters().stream().allMatch(Sort.PID::equals));
+        }
+
+        /**
+         * Makes a comparison, and returns the settings with which it agrees. The relation quantifies over all integers
+         * and a case over some, so a difference counts only if more integers do not remove it. A step that appends 20
+         * elements to a list needs 20 more indices, for example.
+         *
+         * @param comparison tells whether it came to its end
+         * @throws AssertionError the first difference, unless a wider comparison finds none
+         */
+        Common wideEnough(Predicate<Common> comparison) {
+            try {
+                comparison.test(this);
+                return this;
+            } catch (AssertionError difference) {
+                for (int more : WIDTHS.subList(WIDTHS.indexOf(width) + 1, WIDTHS.size())) {
+                    Common wider = new Common(system, written, aims, moments, constrained, sorts, choices, more);
+                    try {
+                        if (comparison.test(wider)) {
+                            return wider;
+                        }
+                    } catch (AssertionError again) {
+                        continue;
+                    }
+                    break;
+                }
+                throw difference;
+            }
+        }
+    }
+
+    /**
+     * A step of a run.
+     *
+     * @param isFollowed whether inputs, heard-of sets, lies and coins are those of the schedule, and not drawn
+     * @param round counted from 0, or {@link Coins#INIT}
+     * @param state by process and field; empty before {@code init}
+     */
+    record Live(Schedule schedule, boolean isFollowed, int round, Optional<Object[][]> state) {}
+
+    /** The case of a step of a run. */
+    World(Common common, RandomGenerator random, Meter meter, Live step) {
+        this.common = common;
+        this.system = common.system();
+        this.random = random;
+        this.meter = meter;
+        this.given = Optional.empty();
+        this.live = Optional.of(step);
+        this.changed = 0;
+        this.isLookedAt = false;
+        this.drawing = new Drawing(common.aims(), random);
+        this.n = step.schedule().n();
+        this.values = 1 + random.nextInt(4);
+        this.index = Places.of(system).place(Math.max(0, step.round()));
+        this.phase = Places.of(system).phase(Math.max(0, step.round()));
+        this.parameters.putAll(step.schedule().parameters());
+        this.watched = IntStream.range(0, n).toArray();
+        this.otherCoordinator = 0;
+        this.alive = PidSet.all(n);
+        this.heardOf = step.isFollowed() && step.state().isPresent()
+                ? step.schedule().rounds().get(step.round())
+                : hearing();
+        step.state().ifPresent(state -> {
+            states.put(Tense.NOW, state);
+            for (Object[] fields : state) {
+                for (int i = 0; i < fields.length; i++) {
+                    gather(common.written().get(i).layout(), fields[i]);
+                }
+            }
+        });
+        Optional<Arrival> arrival = system.rounds().get(index).arrival();
+        heardOf.altered().forEach(lie -> gather(arrival.orElseThrow().layout(), lie.message()));
+        if (step.isFollowed() && step.state().isEmpty()) {
+            system.initial()
+                    .input()
+                    .ifPresent(layout -> step.schedule().inputs().forEach(it -> gather(layout, it)));
+        }
+    }
+
+    /** Makes the values in the object elements of their sorts, in place of drawn ones. */
+    private void gather(Layout layout, Object object) {
+        Leaves.visit(layout, object, n, (sort, leaf) -> {
+            if (sort instanceof Sort.Values ordered) {
+                elements.putIfAbsent(ordered, List.of(leaf));
+            }
+        });
+        admitted(layout, object);
+    }
+
+    private Optional<Live> followed() {
+        return live.filter(Live::isFollowed);
+    }
+
+    /** The input of the process. */
+    Object input(int process) {
+        if (followed().isPresent()) {
+            return followed().get().schedule().inputs().get(process);
+        }
+        return system.initial()
+                .input()
+                .map(layout -> sample(layout, process, Tense.NOW))
+                .orElse(null);
+    }
+
+    /** So many outcomes of the coins of a process, in the order of its tosses. The last is that of the common coin. */
+    List<Boolean> tosses(int process, int count) {
+        List<Boolean> outcomes = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            outcomes.add(random.nextBoolean());
+        }
+        followed().filter(any -> count > 0).ifPresent(step -> {
+            int next = 0;
+            for (RecordedCoins.Toss toss : step.schedule().coins()) {
+                if (toss.round() == step.round() && toss.process().index() == process && next < count) {
+                    outcomes.set(next++, toss.outcome());
+                } else if (step.round() >= 0 && toss.round() == Coins.common(step.round()) && process == 0) {
+                    outcomes.set(count - 1, toss.outcome());
+                }
+            }
+        });
+        return outcomes;
     }
 
     /**
@@ -152,10 +292,12 @@ final class World implements JavaValues.Filling {
         this.system = common.system();
         this.common = common;
         this.random = random;
+        this.meter = new Meter();
         this.given = given;
+        this.live = Optional.empty();
         this.index = index;
         this.drawing = new Drawing(common.aims(), random);
-        this.n = given.map(Structure::n).orElseGet(() -> drawing.n(large));
+        this.n = given.map(Structure::n).orElseGet(() -> drawing.n(large, large && common.hasCollections()));
         this.values = 1 + random.nextInt(4);
         this.phase = index < Places.of(system).opening()
                 ? 0
@@ -181,6 +323,11 @@ final class World implements JavaValues.Filling {
         if (given.isEmpty()) {
             repair();
         }
+    }
+
+    /** Whether a structure describes the case. */
+    boolean isGiven() {
+        return given.isPresent();
     }
 
     private boolean known(Function function) {
@@ -316,6 +463,11 @@ final class World implements JavaValues.Filling {
     }
 
     @Override
+    public int width() {
+        return common.width();
+    }
+
+    @Override
     public boolean coin() {
         return random.nextBoolean();
     }
@@ -329,7 +481,9 @@ final class World implements JavaValues.Filling {
     }
 
     Pid coordinator(int number) {
-        return Pid.of(coordinators.getOrDefault(number, otherCoordinator));
+        return live.isPresent()
+                ? live.get().schedule().coordination().of(number)
+                : Pid.of(coordinators.getOrDefault(number, otherCoordinator));
     }
 
     /** The mailbox operators and coins that the term depends on. */
@@ -553,6 +707,14 @@ final class World implements JavaValues.Filling {
 
     /** What arrives in place of what was sent: what the case gives, or perhaps something random. */
     Object arriving(Layout layout, int receiver, int sender, Object sent) {
+        if (followed().isPresent()) {
+            return followed().get().schedule().rounds().get(round()).altered().stream()
+                    .filter(lie ->
+                            lie.receiver().index() == receiver && lie.sender().index() == sender)
+                    .map(HeardOfSets.Altered::message)
+                    .findFirst()
+                    .orElse(sent);
+        }
         if (given.isPresent() && layout.functions().stream().anyMatch(this::known)) {
             return given(layout, List.of(new Value.Process(receiver), new Value.Process(sender)), Tense.NOW);
         }
@@ -563,7 +725,7 @@ final class World implements JavaValues.Filling {
     }
 
     private Structure.Builder builder() {
-        Structure.Builder builder = Structure.of(n).integers(0, n);
+        Structure.Builder builder = Structure.of(n).metered(meter).integers(-common.width(), n + common.width());
         for (Sort sort : common.sorts()) {
             size(sort, builder);
         }

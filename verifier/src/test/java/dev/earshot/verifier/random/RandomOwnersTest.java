@@ -9,6 +9,7 @@ import dev.earshot.verifier.Verdict;
 import dev.earshot.verifier.bytecode.Compilers;
 import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.validation.RunCase;
 import dev.earshot.verifier.validation.Validator;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ class RandomOwnersTest {
                 } else if (system.isPresent()) {
                     read++;
                     Validator.validate(protocol, system.get(), subject.seed(), 20);
+                    new RunCase<>(protocol, system.get(), List.of()).drawn(3, 8, subject.seed(), 1_000_000);
                 }
             } catch (AssertionError | RuntimeException failure) {
                 failures.add(new Campaign.Failure(subject, List.of(failure.toString())));

@@ -55,7 +55,7 @@ public record CoordinatorTable(int n, Keeping keeping, SortedMap<Integer, Asked>
         CoordinatorTable larger = new CoordinatorTable(n, keeping, more);
         for (int each = span.first; each <= span.last; each++) {
             if (larger.choices(each) > MOST_CHOICES) {
-                throw new ProtocolException("the coordinators with the numbers " + larger.numbers(each)
+                throw BeyondLimits.error("the coordinators with the numbers " + larger.numbers(each)
                         + " matter at one time, and among " + n + " there are more than " + MOST_CHOICES
                         + " choices of them; explore fewer rounds, or let the coordinators take turns with --turns");
             }

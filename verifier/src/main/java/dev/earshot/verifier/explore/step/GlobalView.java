@@ -4,10 +4,10 @@ import dev.earshot.specs.Condition;
 import dev.earshot.specs.Global;
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.ProcessHost.RoundOrder;
-import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Term;
 import dev.earshot.specs.lockstep.Thrown;
+import dev.earshot.verifier.explore.state.BeyondLimits;
 import dev.earshot.verifier.explore.state.Kept;
 import dev.earshot.verifier.explore.state.LazyHearing;
 import dev.earshot.verifier.explore.state.Refinement;
@@ -275,10 +275,9 @@ public final class GlobalView<P extends RoundProcess<?, ?>> implements Global<P>
 
     private int[] knownToBeAltered() {
         if (altered == null) {
-            throw new ProtocolException(
-                    "safelyHeard() or safelyHeardCount() is asked where exploring does not know which"
-                            + " messages arrived altered; it knows that in the predicates of ValueFaults, if their numbers are the"
-                            + " same at all processes: say it with these, or sample the algorithm");
+            throw BeyondLimits.error("safelyHeard() or safelyHeardCount() is asked where exploring does not know which"
+                    + " messages arrived altered; it knows that in the predicates of ValueFaults, if their numbers are the"
+                    + " same at all processes: say it with these, or sample the algorithm");
         }
         return altered;
     }

@@ -184,6 +184,7 @@ public final class Evaluator {
         Scope own = enter(variable, bind.body());
         boolean found = !wanted;
         List<Value> domain = structure.domain(variable.sort());
+        structure.spend(1);
         for (int i = 0, size = domain.size(); i < size; i++) {
             own.set(domain.get(i));
             if (search(bind, index + 1, wanted) == wanted) {
@@ -196,6 +197,7 @@ public final class Evaluator {
     }
 
     private Value application(Apply apply) {
+        structure.spend(1);
         if (apply.symbol() instanceof Function function) {
             return call(function, apply);
         }

@@ -30,9 +30,12 @@ public final class Structure {
     private final Map<Function, Value> otherwise;
     private final Map<Function, java.util.function.Function<List<Value>, Value>> computed;
     private final Map<Sort, List<Value>> domains = new ConcurrentHashMap<>();
+    /** Null unless the work on this structure is counted. */
+    private final Meter meter;
 
     private Structure(Builder builder) {
         this.n = builder.n;
+        this.meter = builder.meter;
         this.computed = new HashMap<>(builder.computed);
         this.sizes = new LinkedHashMap<>(builder.sizes);
         this.integers = builder.integers;
@@ -48,6 +51,18 @@ public final class Structure {
     /** The number of processes. */
     public int n() {
         return n;
+    }
+
+    /**
+     * Counts work on this structure, if it has a meter.
+     *
+     * @hidden
+     */
+    @Internal
+    public void spend(long units) {
+        if (meter != null) {
+            meter.spend(units);
+        }
     }
 
     /** The number of values of the sort. */
@@ -139,6 +154,7 @@ public final class Structure {
     public Builder withoutFunctions() {
         Builder builder = of(n);
         builder.integers = integers;
+        builder.meter = meter;
         builder.sizes.putAll(sizes);
         return builder;
     }
@@ -184,6 +200,7 @@ public final class Structure {
 
         private final Map<Function, Value> otherwise = new LinkedHashMap<>();
         private List<Value> integers = List.of();
+        private Meter meter;
         private final Map<Function, java.util.function.Function<List<Value>, Value>> computed = new HashMap<>();
 
         private Builder(int n) {
@@ -191,6 +208,23 @@ public final class Structure {
                 throw new IllegalArgumentException("a structure of n = " + n + " processes; there is at least one");
             }
             this.n = n;
+        }
+
+        /**
+         * The meter counts the work on the structure, and on those that are made from it.
+         *
+         * @hidden
+         */
+        @Internal
+        public Builder metered(Meter counting) {
+            meter = counting;
+            return this;
+        }
+
+        private void spend(long units) {
+            if (meter != null) {
+                meter.spend(units);
+            }
         }
 
         /** The sort has this many values, at least one. */
@@ -219,6 +253,7 @@ public final class Structure {
 
         /** The function yields the value for the arguments. */
         public Builder set(Function function, List<Value> arguments, Value value) {
+            spend(1);
             FunctionTable table = own.get(function);
             if (table == null) {
                 FunctionTable shared = tables.get(function);
@@ -261,6 +296,7 @@ public final class Structure {
          */
         @Internal
         public Builder alsoIntegers(long smallest, long largest) {
+            spend(integers.size() + largest - smallest);
             return integers(LongStream.concat(
                             LongStream.rangeClosed(smallest, largest),
                             integers.stream().mapToLong(each -> ((Value.Int) each).value()))
