@@ -18,6 +18,19 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param <P> the process
  */
 public final class ProcessHost<P extends RoundProcess<?, ?>> {
+    /** Whether a round has an {@code enough} of its author. Earshot's own only count, and need no copies. */
+    private static final ClassValue<Boolean> READS_MESSAGES = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> round) {
+            try {
+                Class<?> owner = round.getMethod("enough", Mailbox.class).getDeclaringClass();
+                return owner != Round.class && owner.getEnclosingClass() != CoordinatedProcess.class;
+            } catch (NoSuchMethodException e) {
+                throw new LinkageError("every round has enough", e);
+            }
+        }
+    };
+
     private final P process;
     private final Round<Object>[] rounds;
     private final RoundOrder order;
@@ -96,7 +109,8 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
                 it.init(input);
             } else {
                 boundary.settle(it);
-                boundary.change(it, () -> it.init(boundary.copy(input, it)));
+                it.init(boundary.copy(input, it));
+                boundary.settle(it);
             }
         } finally {
             it.initialising = false;
@@ -169,7 +183,7 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
             return joint.running().enough(in);
         }
         Round<Object> round = rounds[index];
-        if (boundary != null) {
+        if (boundary != null && READS_MESSAGES.get(round.getClass())) {
             return round.enough(in.copied(boundary, process));
         }
         return switch (index) {
@@ -198,7 +212,8 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
             if (joint != null) {
                 joint.update(in);
             } else if (boundary != null) {
-                boundary.change(it, () -> round.update(in.copied(boundary, it)));
+                round.update(in.copied(boundary, it));
+                boundary.settle(it);
             } else {
                 switch (index) {
                     case 0 -> round.update(in);
@@ -264,9 +279,6 @@ public final class ProcessHost<P extends RoundProcess<?, ?>> {
 
         /** Makes the state of the process what it would be after being stored and restored. */
         void settle(Object process);
-
-        /** Runs a step that may change the state, and settles it. */
-        void change(Object process, Runnable step);
 
         /** Puts this boundary around the process of a host. */
         default void enclose(ProcessHost<?> host) {

@@ -65,10 +65,10 @@ final class ContainerCodec implements ValueCodec {
     @SuppressWarnings({"EnumOrdinal", "NullAway"}) // the codecs of states take null
     public void write(Object value, ByteWriter out) {
         @Nullable Object[] parts = Parts.of(value);
-        Container container = forms == Forms.KEPT && type.kind() != Kind.ARRAY ? Container.of(value) : implied;
-        boolean marked = !nulls
-                && type.content().kind() != Kind.VOID
-                && Arrays.asList(parts).contains(null);
+        boolean isKept = (forms == Forms.KEPT || (forms == Forms.MUTABLE && nulls)) && type.kind() != Kind.ARRAY;
+        Container container = isKept ? Container.of(value) : implied;
+        boolean marked = type.content().kind() != Kind.VOID
+                && ((!nulls && Arrays.asList(parts).contains(null)) || (isKept && Container.isLenient(value)));
         if (marked || !container.equals(implied)) {
             out.writeNumber(~(container.form().ordinal() << FLAG_BITS
                     | (container.readOnly() ? READ_ONLY : 0)
@@ -116,10 +116,13 @@ final class ContainerCodec implements ValueCodec {
         }
         in.leave();
         try {
-            return type.kind() == Kind.ARRAY
-                    ? Parts.make(type, parts.toArray())
+            if (type.kind() == Kind.ARRAY) {
+                return Parts.make(type, parts.toArray());
+            }
+            return marked && container.form().isImmutable()
+                    ? type.raw().cast(container.lenient(parts.toArray()))
                     : container.makeExactly(type, parts.toArray());
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | ClassCastException e) {
             throw new MalformedException("no " + type + " can be made of what was read", e);
         }
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReferenceCodecs<V> {
     private final ValueCodec[] messages;
     private final ValueCodec[] fields;
+    private final boolean hasMutable;
     private final ByteWriter out = new ByteWriter();
     private List<V> values = List.of();
 
@@ -45,6 +46,7 @@ public final class ReferenceCodecs<V> {
                 return values.get((int) in.readNumber(0, values.size() - 1L));
             }
         });
+        hasMutable = AliasCodec.isNeeded(protocol);
         Scope scope = Scope.of(protocol.type(), type);
         ValueCodecs strict = ValueCodecs.of(protocol, type, false, given);
         ValueCodecs nullable = ValueCodecs.of(protocol, type, true, given);
@@ -68,6 +70,9 @@ public final class ReferenceCodecs<V> {
         values = into;
         for (int i = 0; i < fields.length; i++) {
             fields[i].write(state[i], out);
+        }
+        if (hasMutable) {
+            AliasCodec.write(state, out);
         }
         return written();
     }
@@ -102,6 +107,6 @@ public final class ReferenceCodecs<V> {
             state[i] = fields[i].read(in);
         }
         values = List.of();
-        return state;
+        return hasMutable ? AliasCodec.read(state, in) : state;
     }
 }

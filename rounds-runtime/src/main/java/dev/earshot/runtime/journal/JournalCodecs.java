@@ -1,11 +1,13 @@
 package dev.earshot.runtime.journal;
 
+import dev.earshot.runtime.codec.AliasCodec;
 import dev.earshot.runtime.codec.ByteReader;
 import dev.earshot.runtime.codec.ByteWriter;
 import dev.earshot.runtime.codec.Codec;
 import dev.earshot.runtime.codec.MalformedException;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
+import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -23,7 +25,7 @@ public final class JournalCodecs {
         Object result(ByteReader in);
     }
 
-    /** For format 2 without the classes: a state has no fields, and a result is its bytes. */
+    /** For formats from 2 on, without the classes: a state has no fields, and a result is its bytes. */
     static final Decoder SKIPPING = new Decoder() {
         @Override
         public Object[] state(ByteReader in) {
@@ -39,8 +41,10 @@ public final class JournalCodecs {
 
     private final Codec<Object[]> states;
     private final Codec<Object> results;
+    private final boolean hasAliases;
 
-    private JournalCodecs(Codec<Object[]> states, Codec<Object> results) {
+    private JournalCodecs(Codec<Object[]> states, Codec<Object> results, boolean hasAliases) {
+        this.hasAliases = hasAliases;
         this.states = states;
         this.results = results;
     }
@@ -51,11 +55,20 @@ public final class JournalCodecs {
      * @throws dev.earshot.specs.ProtocolException if states or results cannot be written as bytes
      */
     public static JournalCodecs of(Protocol<?> protocol, Class<?> values) {
-        return new JournalCodecs(Codec.ofStates(protocol, values), Codec.ofOutputs(protocol, values));
+        return new JournalCodecs(
+                Codec.ofStates(protocol, values), Codec.ofOutputs(protocol, values), AliasCodec.isNeeded(protocol));
+    }
+
+    /** The format that is written. Format 3 adds only aliases, so an algorithm without mutable state stays at 2. */
+    int format() {
+        return hasAliases ? 3 : 2;
     }
 
     void writeState(Object[] state, ByteWriter scratch, ByteWriter out) {
         states.write(state, scratch);
+        if (hasAliases) {
+            AliasCodec.write(state, scratch);
+        }
         out.writeBytes(scratch.take());
     }
 
@@ -68,19 +81,24 @@ public final class JournalCodecs {
         return new Decoder() {
             @Override
             public Object[] state(ByteReader in) {
-                return format == 1 ? states.read(in) : delimited(states, in);
+                return format == 1 ? states.read(in) : delimited(own -> aliased(states.read(own), own), in);
+            }
+
+            @SuppressWarnings("NullAway") // fields may be null here as well
+            private Object[] aliased(Object[] fields, ByteReader rest) {
+                return format == 2 ? fields : AliasCodec.read(fields, rest);
             }
 
             @Override
             public Object result(ByteReader in) {
-                return format == 1 ? results.read(in) : delimited(results, in);
+                return format == 1 ? results.read(in) : delimited(results::read, in);
             }
         };
     }
 
-    private static <T> T delimited(Codec<T> codec, ByteReader in) {
+    private static <T> T delimited(Function<ByteReader, T> reader, ByteReader in) {
         ByteReader own = ByteReader.ofOwn(in.readBytes());
-        T value = codec.read(own);
+        T value = reader.apply(own);
         if (own.remaining() > 0) {
             throw new MalformedException("a value has " + own.remaining() + " bytes more than its type");
         }

@@ -62,7 +62,7 @@ public final class JournalFile<P extends RoundProcess<?, ?>> {
             Disk disk, Identity identity, ProcessContext<P> context, JournalCodecs codecs, int results, int fileBytes) {
         this.disk = disk;
         this.log = new SectorLog(disk, fileBytes);
-        this.header = JournalHeader.of(context.self().index(), identity);
+        this.header = JournalHeader.of(codecs.format(), context.self().index(), identity);
         this.context = context;
         this.codecs = codecs;
         this.state = new JournalState(context.statesToKeep(), results);

@@ -23,8 +23,8 @@ record JournalHeader(int format, String release, int process, Identity identity)
     private static final Pattern OWNER = Pattern.compile("p(\\d{1,9}) of (.*)");
     private static final Codec<String> TEXT = Codec.of(String.class);
 
-    static JournalHeader of(int process, Identity identity) {
-        return new JournalHeader(Sectors.FORMAT, Release.OWN, process, identity);
+    static JournalHeader of(int format, int process, Identity identity) {
+        return new JournalHeader(format, Release.OWN, process, identity);
     }
 
     /**
@@ -88,6 +88,6 @@ record JournalHeader(int format, String release, int process, Identity identity)
         identity.difference(stored.identity).ifPresent(difference -> {
             throw UnreadableException.ofOtherIdentity(stored.owner(), difference);
         });
-        return of(process, identity.after(stored.identity));
+        return of(format, process, identity.after(stored.identity));
     }
 }

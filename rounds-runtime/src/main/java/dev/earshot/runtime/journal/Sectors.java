@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 /** The layout of records in sectors, as docs/formats/journal.md gives it. */
 @NullMarked
 final class Sectors {
-    /** The format that is written. It is the first byte of the first record, in every format. */
-    static final int FORMAT = 2;
+    /** The latest format. A file's format is the first byte of the first record, in every format. */
+    static final int FORMAT = 3;
 
     /** What a disk or its cache may rewrite as a whole. No two records share a block. */
     static final int BLOCK = 4096;

@@ -339,7 +339,7 @@ public final class Content {
                 || left != null
                         && right != null
                         && left.getClass() == right.getClass()
-                        && key(left).equals(key(right));
+                        && (Parts.areClones(left, right) || key(left).equals(key(right)));
     }
 
     /**
@@ -353,6 +353,9 @@ public final class Content {
     /** @param compared how many parts have been compared; the result is unknown for values with too many */
     private static boolean differ(Object left, Object right, int depth, int[] compared) {
         if (left == right || depth > DEEPEST || compared[0] > MOST_PARTS) {
+            return false;
+        }
+        if (Parts.areClones(left, right)) {
             return false;
         }
         if (left instanceof List<?> list && right instanceof List<?> other) {

@@ -11,6 +11,7 @@ import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
 import dev.earshot.specs.values.ContentOrder;
+import dev.earshot.specs.values.Copier;
 import dev.earshot.specs.values.Ownership;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.specs.values.ValueNames;
@@ -220,7 +221,8 @@ public final class StateFields<P> {
         }
         for (StateField slot : open) {
             if (ownership != null && fields.contains(slot.field())) {
-                Parts.any(slot.get(process), part -> {
+                Object value = slot.get(process);
+                Parts.any(value == null || Copier.isFlat(value) ? null : value, part -> {
                     if (!Parts.isComposite(part) && Content.changeable(part) != null) {
                         throw shareable(
                                 slot.field(), "a value of " + part.getClass().getTypeName());
@@ -388,6 +390,7 @@ public final class StateFields<P> {
         Object[] now = held(process);
         for (int i = 0; i < now.length; i++) {
             if (now[i] != values[i]
+                    && !Parts.areClones(now[i], values[i])
                     && (Content.differ(now[i], values[i])
                             || ownership != null && ContentOrder.compare(now[i], values[i]) != 0)) {
                 return Optional.of(slots[i].field().getName());

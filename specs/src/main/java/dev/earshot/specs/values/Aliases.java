@@ -1,112 +1,109 @@
 package dev.earshot.specs.values;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The mutable objects that a state holds in two places. Journals, traces and proofs give each place a value of its own,
- * which means the same only as long as such an object is not changed.
+ * Which places of a state hold the same mutable object. That is a part of the state, since a change shows in all of
+ * them: whoever stores the fields one by one stores their aliases too.
+ *
+ * <p>The <em>places</em> are those of the composite values, numbered from 0 in the order in which they are written:
+ * field by field, and a value before its parts. A wrapper has the place of what it shows. After {@code a = new
+ * ArrayList<>(); b = Optional.of(unmodifiableList(a))}, places 0 and 2 hold the same list.
  */
+@SuppressWarnings("ReferenceEquality")
 public final class Aliases {
-    /** Where an object was met first: the field, and how many mutable objects were met before. */
-    private record Visit(int field, int number) {}
+    private static final int MOST_PLACES = 1 << 24;
 
-    /** An object, and the indices of two fields that hold it; they may be equal. */
-    record Alias(Object object, int first, int second) {}
+    private Aliases() {}
 
-    private final IdentityHashMap<Object, Visit> visits = new IdentityHashMap<>(8);
-    private final Set<Object> immutable = Collections.newSetFromMap(new IdentityHashMap<>(4));
-    private final List<Object> objects = new ArrayList<>();
-    private final List<Alias> found = new ArrayList<>();
-    private final List<Integer> pattern = new ArrayList<>();
-    private int count;
-
-    Aliases() {}
-
-    /** Equal for states of equal content in which the same places alias; empty if none do. */
+    /** Pairs of a place and the first place that holds the same mutable object, ascending; empty if there is none. */
     public static List<Integer> pattern(@Nullable Object[] state) {
-        Aliases aliases = null;
-        for (int f = 0; f < state.length; f++) {
-            if (!Copier.isPlain(state[f] instanceof Optional<?> option ? option.orElse(null) : state[f])) {
-                aliases = aliases == null ? new Aliases() : aliases;
-                aliases.add(state[f], f, 0);
+        List<Object> places = places(state);
+        if (places.size() < 2) {
+            return List.of();
+        }
+        Map<Object, Integer> firsts = new IdentityHashMap<>(places.size());
+        List<Integer> pattern = new ArrayList<>();
+        for (int place = 0; place < places.size(); place++) {
+            Integer first = Parts.canChange(places.get(place)) ? firsts.putIfAbsent(places.get(place), place) : null;
+            if (first != null) {
+                Collections.addAll(pattern, place, first);
             }
         }
-        return aliases == null ? List.of() : aliases.pattern;
+        return pattern;
     }
 
-    void add(@Nullable Object value, int field, int depth) {
-        if (value == null || Copier.isPlain(value) || immutable.contains(value)) {
+    /**
+     * The state whose fields were read one by one, with the aliases of a {@link #pattern}.
+     *
+     * @throws IllegalArgumentException if the pattern is not one of such a state
+     */
+    public static @Nullable Object[] restored(@Nullable Object[] fields, List<Integer> pattern) {
+        List<Object> places = places(fields);
+        IdentityHashMap<Object, Object> same = new IdentityHashMap<>();
+        for (int i = 0; i + 1 < pattern.size(); i += 2) {
+            int place = pattern.get(i);
+            int first = pattern.get(i + 1);
+            if (first < 0 || first >= place || place >= places.size()) {
+                throw new IllegalArgumentException("there are no places " + first + " and " + place);
+            }
+            Object later = places.get(place);
+            Object kept = same.getOrDefault(places.get(first), places.get(first));
+            if (ContentOrder.compare(asList(kept), asList(later)) != 0) {
+                throw new IllegalArgumentException("places " + first + " and " + place + " hold different values");
+            }
+            // an array that was read behind a list does not fit a field that declares its elements
+            Object both = kept.getClass().isArray() && !later.getClass().isInstance(kept) ? later : kept;
+            if (both != kept) {
+                same.replaceAll((each, target) -> target == kept ? both : target);
+            }
+            same.put(places.get(first), both);
+            same.put(later, both);
+        }
+        Copier copier = Copier.ofState(null).identifying(same);
+        @Nullable Object[] state = new Object[fields.length];
+        for (int f = 0; f < state.length; f++) {
+            state[f] = copier.copy(fields[f], 0);
+        }
+        return state;
+    }
+
+    private static Object asList(Object value) {
+        return value instanceof Object[] array ? Arrays.asList(array) : value;
+    }
+
+    private static List<Object> places(@Nullable Object[] state) {
+        List<Object> places = new ArrayList<>();
+        for (Object field : state) {
+            visit(field, 0, places);
+        }
+        return places;
+    }
+
+    private static void visit(@Nullable Object value, int depth, List<Object> places) {
+        if (value == null || Copier.isPlain(value)) {
             return;
         }
         Parts.requireShallow(value, depth);
         Object backing = Copier.backing(value);
         if (backing != null) {
-            add(backing, field, depth + 1);
+            visit(backing, depth + 1, places);
             return;
         }
-        int before = count;
-        if (Parts.canChange(value)) {
-            Visit first = visits.putIfAbsent(value, new Visit(field, count++));
-            if (first != null) {
-                found.add(new Alias(value, first.field, field));
-                Collections.addAll(pattern, first.number, before);
-                return;
-            }
-            objects.add(value);
+        if (places.size() == MOST_PLACES) {
+            throw Uncopyable.refusal("more than " + MOST_PLACES + " objects, perhaps the same again and again");
         }
-        if (value instanceof Object[] || !value.getClass().isArray()) {
+        places.add(value);
+        if (!Copier.isFlat(value)) {
             for (Object part : Parts.of(value)) {
-                add(part, field, depth + 1);
+                visit(part, depth + 1, places);
             }
         }
-        if (count == before) {
-            immutable.add(value);
-        }
-    }
-
-    List<Alias> found() {
-        return found;
-    }
-
-    /** All mutable objects, in the order in which they were met. */
-    List<Object> objects() {
-        return objects;
-    }
-
-    int fieldOf(Object object) {
-        return Objects.requireNonNull(visits.get(object)).field;
-    }
-
-    /** An object of the state of which this view may show a part. */
-    Optional<Object> behind(Object view) {
-        return objects.stream()
-                .filter(other -> !Container.isView(other) && shows(view, other))
-                .findFirst();
-    }
-
-    /** A map keeps its views. Other views are recognised by their content. */
-    @SuppressWarnings("ReferenceEquality")
-    private static boolean shows(Object view, Object other) {
-        if (other instanceof Map<?, ?> map) {
-            return view == map.keySet()
-                    || view == map.values()
-                    || view == map.entrySet()
-                    || (view instanceof SortedMap<?, ?> part
-                            && map instanceof SortedMap<?, ?>
-                            && new ArrayList<Object>(map.keySet()).containsAll(part.keySet()));
-        }
-        return view instanceof List<?> part
-                && other instanceof List<?> list
-                && !part.isEmpty()
-                && Collections.indexOfSubList(list, part) >= 0;
     }
 }

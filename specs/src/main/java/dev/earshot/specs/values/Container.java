@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SortedMap;
@@ -246,8 +247,8 @@ public record Container(
 
     /** One like the model, which is of this container, with these elements. */
     Object like(Object model, @Nullable Object[] parts) {
-        if (form == Form.IMMUTABLE_LIST && !readOnly && acceptsNull((List<?>) model)) {
-            return Arrays.stream(parts).toList();
+        if (isLenient(model)) {
+            return lenient(parts);
         }
         Object inner = readOnly ? Internals.backing(model) : null;
         if (inner != null) {
@@ -266,9 +267,58 @@ public record Container(
         return filled(empty(), parts);
     }
 
+    /**
+     * Whether it is immutable, and yet may be asked for null, like {@code toList()} and {@code Collections.emptySet()}.
+     * {@code List.of} and its like throw then.
+     */
+    public static boolean isLenient(Object value) {
+        Form form = FORMS.get(value.getClass());
+        if (form == null) {
+            Object backing = isWrapper(value) ? Internals.backing(value) : null;
+            return backing != null && isLenient(backing);
+        }
+        return form.isImmutable()
+                && (value.getClass().getNestHost() == Collections.class
+                        || (value instanceof List<?> list && acceptsNull(list)));
+    }
+
+    /** Whether it is lenient, and not of the class that {@link #lenient} makes; those differ in what they refuse. */
+    static boolean isUnusual(Object value) {
+        return value instanceof List<?> list
+                && (list.size() < 2) != (list.getClass().getNestHost() == Collections.class)
+                && isLenient(list);
+    }
+
+    /**
+     * The lenient collection or map of this immutable form.
+     *
+     * @throws IllegalArgumentException if there is none with so many elements
+     */
+    public Object lenient(@Nullable Object[] parts) {
+        if (readOnly) {
+            return wrapped(new Container(form, false, null).lenient(parts));
+        }
+        if (form == Form.IMMUTABLE_LIST) {
+            return parts.length > 1
+                    ? Arrays.stream(parts).toList()
+                    : parts.length == 0 ? Collections.emptyList() : Collections.singletonList(parts[0]);
+        }
+        if (parts.length > (form == Form.IMMUTABLE_MAP ? 2 : 1)) {
+            throw new IllegalArgumentException("no " + name(Comparators.STANDARD) + " of this size holds null");
+        }
+        if (form == Form.IMMUTABLE_MAP) {
+            return parts.length == 0 ? Collections.emptyMap() : Collections.singletonMap(parts[0], parts[1]);
+        }
+        return parts.length == 0 ? Collections.emptySet() : Collections.singleton(parts[0]);
+    }
+
     /** Code can distinguish lists with equal content by whether a query for null throws. */
-    @SuppressWarnings("ReturnValueIgnored")
+    @SuppressWarnings({"ReturnValueIgnored", "ReferenceEquality"})
     public static boolean acceptsNull(List<?> list) {
+        // the commonest lists are told without an exception, which is slow
+        if (list.stream().allMatch(Objects::nonNull) && List.copyOf(list) == list) {
+            return false;
+        }
         try {
             list.contains(null);
             return true;

@@ -32,11 +32,14 @@ public final class ContentOrder {
         if (left == right || left == null || right == null) {
             return Boolean.compare(left != null, right != null);
         }
+        if (left instanceof Pid pid && right instanceof Pid other) {
+            return Integer.compare(pid.index(), other.index());
+        }
+        if (left instanceof Integer number && right instanceof Integer other) {
+            return number.compareTo(other);
+        }
         if (left.getClass() != right.getClass() && family(left) != family(right)) {
             return family(left).getName().compareTo(family(right).getName());
-        }
-        if (left instanceof Pid pid) {
-            return Integer.compare(pid.index(), ((Pid) right).index());
         }
         if (isScalar(left)) {
             return ((Comparable<Object>) left).compareTo(right);

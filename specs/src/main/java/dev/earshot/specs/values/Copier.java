@@ -6,8 +6,10 @@ import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Array;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,8 @@ public final class Copier {
     private final IdentityHashMap<Object, Object> copies = new IdentityHashMap<>(8);
     private final @Nullable Object process;
     private final boolean keepsAliases;
+    private final List<Object> mutable = new ArrayList<>();
+    private Map<Object, Object> same = Map.of();
     private int objects;
 
     private Copier(@Nullable Object process, boolean keepsAliases) {
@@ -49,13 +53,80 @@ public final class Copier {
         return new Copier(process, true);
     }
 
+    /** Lets each of these objects stand for the one that it is mapped to. */
+    Copier identifying(IdentityHashMap<Object, Object> objects) {
+        same = objects;
+        return this;
+    }
+
+    /** The mutable objects that it has copied so far, without wrappers whose backing is known. */
+    List<Object> mutable() {
+        return mutable;
+    }
+
     /** A copy in which no mutable object is held twice, as if the value had crossed a network. */
     public static @Nullable Object tree(@Nullable Object value, @Nullable Object process) {
+        if (value != null && isFlat(value)) {
+            return flatCopy(value);
+        }
         return isPlain(value) ? value : new Copier(process, false).copy(value, 0);
     }
 
     static boolean isPlain(@Nullable Object value) {
         return value instanceof Record ? PLAIN.get(value.getClass()) : !Parts.isComposite(value);
+    }
+
+    /**
+     * Whether it is the commonest kind of container, which is cloned: an array of primitives, a plain list of scalars, or a set or map of
+     * them that is in its order already.
+     */
+    public static boolean isFlat(Object value) {
+        Class<?> type = value.getClass();
+        if (type == ArrayList.class) {
+            for (Object each : ((ArrayList<?>) value).toArray()) {
+                if (!(each instanceof Integer) && !Parts.isScalar(each)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+        if (value instanceof Unordered.MutableMap map) {
+            for (Object each : map.values()) {
+                if (!Parts.isScalar(each)) {
+                    return false;
+                }
+            }
+            return ascend(map.keySet());
+        }
+        return value instanceof Unordered.MutableSet set
+                ? ascend(set)
+                : type.isArray() && type.getComponentType().isPrimitive();
+    }
+
+    private static boolean ascend(Set<@Nullable Object> keys) {
+        Object last = null;
+        for (Object each : keys) {
+            if (!Parts.isScalar(each) || (last != null && ContentOrder.compare(last, each) >= 0)) {
+                return false;
+            }
+            last = each;
+        }
+        return true;
+    }
+
+    private static Object flatCopy(Object value) {
+        if (value instanceof ArrayList<?> list) {
+            return list.clone();
+        }
+        if (value instanceof Unordered.MutableSet set) {
+            return set.clone();
+        }
+        if (value instanceof Unordered.MutableMap map) {
+            return map.clone();
+        }
+        Object array = Array.newInstance(value.getClass().getComponentType(), Array.getLength(value));
+        System.arraycopy(value, 0, array, 0, Array.getLength(value));
+        return array;
     }
 
     /** What a read-only wrapper or {@code Arrays.asList} shows, where that is known. */
@@ -66,10 +137,11 @@ public final class Copier {
     }
 
     @Nullable
-    Object copy(@Nullable Object value, int depth) {
-        if (value == null || isPlain(value)) {
-            return value;
+    Object copy(@Nullable Object given, int depth) {
+        if (given == null || isPlain(given)) {
+            return given;
         }
+        Object value = same.isEmpty() ? given : same.getOrDefault(given, given);
         Object copy = copies.get(value);
         if (copy == null) {
             Parts.requireShallow(value, depth);
@@ -87,17 +159,20 @@ public final class Copier {
 
     private Object made(Object value, int depth) {
         Class<?> type = value.getClass();
-        if (type.isArray() && type.getComponentType().isPrimitive()) {
-            Object array = Array.newInstance(type.getComponentType(), Array.getLength(value));
-            System.arraycopy(value, 0, array, 0, Array.getLength(value));
-            return array;
+        if (isFlat(value)) {
+            mutable.add(value);
+            return flatCopy(value);
         }
         Object backing = copy(backing(value), depth + 1);
         if (backing != null) {
             return backing instanceof Object[] array ? Arrays.asList(array) : Container.wrapped(backing);
         }
         @Nullable Object[] parts = Parts.of(value);
-        boolean needed = Parts.canChange(value) || hasSeededOrder(value, parts);
+        boolean canChange = Parts.canChange(value);
+        if (canChange) {
+            mutable.add(value);
+        }
+        boolean needed = canChange || hasSeededOrder(value, parts) || Container.isUnusual(value);
         for (int i = 0; i < parts.length; i++) {
             Object part = copy(parts[i], depth + 1);
             needed |= part != parts[i];

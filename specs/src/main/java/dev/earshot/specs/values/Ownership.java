@@ -103,10 +103,13 @@ public final class Ownership implements ProcessHost.Boundary {
 
     /** Sets the fields, also the final ones, to copies of the values. */
     public void restore(Object process, @Nullable Object[] values) {
-        @Nullable Object[] copies = copies(values, process);
-        for (int f = 0; f < copies.length; f++) {
+        set(process, copies(values, process));
+    }
+
+    private void set(Object process, @Nullable Object[] values) {
+        for (int f = 0; f < values.length; f++) {
             try {
-                fields.get(f).set(process, copies[f]);
+                fields.get(f).set(process, values[f]);
             } catch (IllegalAccessException e) {
                 throw inaccessible(fields.get(f), e);
             }
@@ -144,15 +147,53 @@ public final class Ownership implements ProcessHost.Boundary {
 
     @Override
     public void settle(Object process) {
-        Aliases state = aliases(process);
-        for (Object object : state.objects()) {
+        @Nullable Object[] values = held(process);
+        Copier copier = Copier.ofState(process);
+        List<Object> met = copier.mutable();
+        int[] ends = new int[values.length];
+        for (int f = 0; f < values.length; f++) {
             try {
-                refuse(object, state);
+                refuseStatic(values[f]);
+                int start = met.size();
+                values[f] = copier.copy(values[f], 0);
+                for (int i = start; i < met.size(); i++) {
+                    refuseUnstable(met.get(i));
+                }
+                ends[f] = met.size();
             } catch (ProtocolException e) {
-                throw holds(state.fieldOf(object), e.getMessage());
+                throw holds(f, e.getMessage());
             }
         }
-        transfer(process, process);
+        for (int i = 0; i < met.size(); i++) {
+            if (Views.isOne(met.get(i))) {
+                refuseView(i, met, ends);
+            }
+        }
+        set(process, values);
+    }
+
+    /**
+     * A view of an object that the state holds cannot be stored. Any other view becomes a collection of its own.
+     *
+     * @param ends by field, how many of the objects were met up to its end
+     */
+    private void refuseView(int view, List<Object> met, int[] ends) {
+        for (int i = 0; i < met.size(); i++) {
+            if (!Views.isOne(met.get(i)) && Views.shows(met.get(view), met.get(i))) {
+                throw holds(
+                        fieldOf(view, ends),
+                        "a view of field " + fields.get(fieldOf(i, ends)).getName()
+                                + ", which a stored state cannot keep; copy the view into a new collection");
+            }
+        }
+    }
+
+    private static int fieldOf(int object, int[] ends) {
+        int field = 0;
+        while (ends[field] <= object) {
+            field++;
+        }
+        return field;
     }
 
     private void refuseStatic(@Nullable Object value) {
@@ -167,15 +208,7 @@ public final class Ownership implements ProcessHost.Boundary {
         }
     }
 
-    private void refuse(Object object, Aliases state) {
-
-        if (Container.isView(object)) {
-            state.behind(object).ifPresent(other -> {
-                throw Uncopyable.refusal(
-                        "a view of field " + fields.get(state.fieldOf(other)).getName()
-                                + ", which a stored state cannot keep; copy the view into a new collection");
-            });
-        }
+    private static void refuseUnstable(Object object) {
         if (object.getClass() == LinkedHashMap.class && isInAccessOrder((LinkedHashMap<?, ?>) object)) {
             throw Uncopyable.refusal(
                     "a LinkedHashMap in access order, which reading changes; use the order of insertion, and remove and put a key to move it");
@@ -189,47 +222,6 @@ public final class Ownership implements ProcessHost.Boundary {
         probe.clear();
         List.of(0, 1, 0).forEach(key -> probe.put(key, key));
         return probe.keySet().iterator().next() == 1;
-    }
-
-    @Override
-    public void change(Object process, Runnable step) {
-        List<Aliases.Alias> aliases = aliases(process).found();
-        Object[] before = aliases.stream()
-                .map(alias -> Copier.ofState(null).copy(alias.object(), 0))
-                .toArray();
-        step.run();
-        for (int i = 0; i < before.length; i++) {
-            if (ContentOrder.compare(before[i], aliases.get(i).object()) != 0) {
-                throw changed(aliases.get(i));
-            }
-        }
-        settle(process);
-    }
-
-    private ProtocolException changed(Aliases.Alias alias) {
-        String first = fields.get(alias.first()).getName();
-        Object object = alias.object();
-        String what =
-                (Container.isOne(object) ? Container.of(object).form().type() : object.getClass()).getSimpleName();
-        String holders = alias.first() == alias.second()
-                ? "two places in field " + first
-                : "fields " + first + " and " + fields.get(alias.second()).getName();
-        return Uncopyable.refusal(holders + " of " + type.getName() + " hold the same " + what
-                + ", and a later step changes it; a stored state keeps them apart, so give each a copy of its own");
-    }
-
-    private Aliases aliases(Object process) {
-        Aliases aliases = new Aliases();
-        @Nullable Object[] values = held(process);
-        for (int f = 0; f < values.length; f++) {
-            try {
-                aliases.add(values[f], f, 0);
-                refuseStatic(values[f]);
-            } catch (ProtocolException e) {
-                throw holds(f, e.getMessage());
-            }
-        }
-        return aliases;
     }
 
     private ProtocolException holds(int field, @Nullable String what) {

@@ -1,11 +1,13 @@
 package dev.earshot.specs.values;
 
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidMap;
 import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.ValueType;
 import java.lang.reflect.Array;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
@@ -33,7 +35,7 @@ public final class Parts {
 
     /** Whether the value is one of these. */
     public static boolean isComposite(@Nullable Object value) {
-        if (value == null || value instanceof Integer) {
+        if (value == null || isScalar(value)) {
             return false;
         }
         return switch (Kind.of(value.getClass())) {
@@ -41,6 +43,42 @@ public final class Parts {
             case OTHER -> Container.isOne(value);
             default -> false;
         };
+    }
+
+    /** Whether it is one of the commonest values that have no parts. */
+    static boolean isScalar(@Nullable Object value) {
+        return value instanceof Integer
+                || value instanceof Pid
+                || value instanceof Long
+                || value instanceof Boolean
+                || value instanceof String
+                || value instanceof Enum<?>;
+    }
+
+    /**
+     * Whether both are plain containers of one class with the very same parts, as a clone and its original are. If not,
+     * they may still have the same content.
+     */
+    public static boolean areClones(@Nullable Object left, @Nullable Object right) {
+        if (left == null || right == null || left.getClass() != right.getClass()) {
+            return false;
+        }
+        if (left instanceof Unordered.MutableMap one && right instanceof Unordered.MutableMap other) {
+            return areSame(one.keySet(), other.keySet()) && areSame(one.values(), other.values());
+        }
+        return (left.getClass() == ArrayList.class || left instanceof Unordered.MutableSet)
+                && areSame((Collection<?>) left, (Collection<?>) right);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private static boolean areSame(Collection<?> left, Collection<?> right) {
+        Object[] these = left.toArray();
+        Object[] those = right.toArray();
+        int same = 0;
+        while (same < these.length && same < those.length && these[same] == those[same]) {
+            same++;
+        }
+        return same == these.length && same == those.length;
     }
 
     /** Whether parts of this very object can be added or replaced. */

@@ -59,6 +59,9 @@ class OwnershipTest {
         WRAPPER(p -> p.other = Collections.unmodifiableSet(p.seen), p -> p.seen.add(1)),
         KEYS(p -> p.other = p.votes.keySet(), p -> {}),
         SUB_LIST(p -> p.other = p.log.subList(0, 1), p -> {}),
+        EMPTY_RANGE(p -> p.other = p.log.subList(1, 1), p -> {}),
+        WRAPPED_RANGE(p -> p.other = Collections.unmodifiableList(p.log.subList(0, 1)), p -> {}),
+        RANGE_OF_EQUAL(p -> p.other = new ArrayList<>(p.log).subList(0, 1), p -> p.log.clear()),
         CYCLE(p -> p.link.next = p.link, p -> {}),
         SENTINEL(p -> p.link = Owner.NONE, p -> {}),
         COMPARATOR(p -> p.other = new TreeSet<>(Comparator.comparingInt((Integer it) -> p.log.indexOf(it))), p -> {}),
@@ -221,13 +224,20 @@ class OwnershipTest {
     }
 
     @Test
-    void fields_may_alias_until_the_object_changes() {
-        String rest = ", and a later step changes it; a stored state keeps them apart, so give each a copy of its own";
-
+    void a_change_shows_in_all_places_that_hold_the_object() {
         assertThat(run(Script.ALIAS).now().at(Pid.of(0)).other).containsExactly(7, 0);
-        refused(Script.ALIAS_CHANGED, "fields log and other of @ hold the same ArrayList" + rest);
-        refused(Script.WRAPPER, "fields seen and other of @ hold the same HashSet" + rest);
-        refused(Script.ROWS, "two places in field rows of @ hold the same int[]" + rest);
+        assertThat(run(Script.ALIAS_CHANGED).now().at(Pid.of(0)).other).containsExactly(7, 0, 1);
+        assertThat(run(Script.WRAPPER).now().at(Pid.of(0)).other).containsExactly(1);
+        assertThat(run(Script.ROWS).now().at(Pid.of(0)).rows[1]).containsExactly(1);
+    }
+
+    @Test
+    void a_view_is_told_by_what_it_shows_and_not_by_its_content() {
+        String view = ", which a stored state cannot keep; copy the view into a new collection";
+
+        assertThat(run(Script.RANGE_OF_EQUAL).now().at(Pid.of(0)).other).containsExactly(7);
+        refused(Script.EMPTY_RANGE, "field other of @ holds a view of field log" + view);
+        refused(Script.WRAPPED_RANGE, "field other of @ holds a view of field log" + view);
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class LocalStates {
         Object key = Content.keys(state);
         List<Integer> aliases = Aliases.pattern(state);
         if (!aliases.isEmpty()) {
-            // the next update may be refused in this state, and not in an equal one without aliases
+            // a change shows in all places that hold the object, and not so in an equal state without aliases
             key = Map.entry(key, aliases);
         }
         Integer known = ids.get(key);

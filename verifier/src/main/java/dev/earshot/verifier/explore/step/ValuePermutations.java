@@ -8,6 +8,7 @@ import dev.earshot.specs.types.Kind;
 import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueType;
+import dev.earshot.specs.values.Aliases;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.explore.state.LocalStates;
 import dev.earshot.verifier.explore.state.Refinement;
@@ -92,6 +93,9 @@ public final class ValuePermutations<P extends RoundProcess<?, ?>> {
             Object[] values = locals.values(local).clone();
             for (int f = 0; f < values.length; f++) {
                 values[f] = permuted(permutation, values[f], fields[f]);
+            }
+            if (!Aliases.pattern(values).equals(Aliases.pattern(locals.values(local)))) {
+                throw Refinement.valuesApart("a state with aliases");
             }
             known[local] = 1 + locals.id(values);
         }

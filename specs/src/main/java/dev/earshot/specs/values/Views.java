@@ -1,0 +1,93 @@
+package dev.earshot.specs.values;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.ConcurrentModificationException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the object behind a view such as {@code subList} or {@code keySet}. It goes by identity, so an object with equal
+ * content is never taken for it. The JDK does not tell what a view shows; where nothing else does, the candidate is
+ * disturbed for a moment to see whether the view notices.
+ */
+@SuppressWarnings("ReferenceEquality")
+final class Views {
+    private static final Class<?> RANGE_OF_ARRAY =
+            Arrays.asList(0, 1).subList(0, 1).getClass();
+
+    private Views() {}
+
+    /** Whether it shows another object, and its copy does not. */
+    static boolean isOne(Object value) {
+        return Container.isView(value) || (Container.isWrapper(value) && Copier.backing(value) == null);
+    }
+
+    /** Whether the view shows the object, which is no view. If so, the view may be invalid afterwards. */
+    static boolean shows(Object view, Object other) {
+        if (other instanceof Map<?, ?> map) {
+            return isOfMap(view, map);
+        }
+        if (other instanceof EnumSet<?> set) {
+            return view instanceof Collection<?> shown && Container.isWrapper(view) && isOfEnumSet(shown, set);
+        }
+        if (other instanceof Object[] array) {
+            return view.getClass() == RANGE_OF_ARRAY && isOfArray((List<?>) view, array);
+        }
+        return view instanceof List<?> range
+                && other instanceof List<?> list
+                && !Container.isWrapper(view)
+                && isOfList(range, list);
+    }
+
+    /** A map keeps its views, and a range of a sorted one shows it to serialisation. */
+    private static boolean isOfMap(Object view, Map<?, ?> map) {
+        if (view instanceof SortedMap<?, ?> && map instanceof NavigableMap<?, ?>) {
+            List<Object> parts = new ArrayList<>();
+            Internals.visit(view, part -> parts.add(part) && part == view);
+            return parts.stream().anyMatch(part -> part == map);
+        }
+        return view == map.keySet()
+                || view == map.values()
+                || view == map.entrySet()
+                || (map instanceof NavigableMap<?, ?> sorted && view == sorted.descendingKeySet());
+    }
+
+    /** A range fails once its list has been changed in size. */
+    @SuppressWarnings({"unchecked", "ReturnValueIgnored"})
+    private static boolean isOfList(List<?> range, List<?> list) {
+        ((List<@Nullable Object>) list).add(null);
+        list.remove(list.size() - 1);
+        try {
+            range.size();
+            return false;
+        } catch (ConcurrentModificationException e) {
+            return true;
+        }
+    }
+
+    private static boolean isOfArray(List<?> range, @Nullable Object[] array) {
+        List<?> before = new ArrayList<>(range);
+        @Nullable Object[] held = array.clone();
+        Arrays.fill(array, null);
+        boolean notices = !before.equals(range);
+        System.arraycopy(held, 0, array, 0, held.length);
+        return notices;
+    }
+
+    private static <E extends Enum<E>> boolean isOfEnumSet(Collection<?> view, EnumSet<E> set) {
+        List<?> before = new ArrayList<>(view);
+        EnumSet<E> held = set.clone();
+        set.clear();
+        set.addAll(EnumSet.complementOf(held));
+        boolean notices = !before.equals(new ArrayList<>(view));
+        set.clear();
+        set.addAll(held);
+        return notices;
+    }
+}
