@@ -100,7 +100,10 @@ final class ArrayAccess {
         Val array = call.nonNull(0);
         return switch (call.name() + "/" + method.getParameterCount()) {
             case "stream/1" -> Cursors.open(call, method.getReturnType(), array);
-            case "asList/1" -> new Val.Sequence(Sources.runs(call, Store.snapshot(call, array)));
+            case "asList/1" -> {
+                Val shown = Store.snapshot(call, array);
+                yield new Val.Sequence(Sources.runs(call, shown), Store.sharers(call, shown));
+            }
             case "equals/2" ->
                 Val.bool(Maps.equal(
                         call, Store.keyed(call, array), Store.keyed(call, Maps.present(call, call.argument(1)))));

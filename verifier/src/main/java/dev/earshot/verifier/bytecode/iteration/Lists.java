@@ -18,6 +18,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Set;
 import java.util.Stack;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -235,13 +236,13 @@ final class Lists {
         call.require(
                 Terms.and(Terms.le(ZERO, from), Terms.le(from, to), Terms.le(to, size(call, self))),
                 "the range is within bounds where subList(…) is called");
+        Set<Object> marks = Store.ownership(call).marksOfSublist(call, self);
         if (Store.read(call, self) instanceof Val.Sequence) {
-
             return new Val.Sequence(Sequences.slice(
-                    call, Sources.runs(call, self), index -> Terms.and(Terms.le(from, index), Terms.lt(index, to))));
+                    call, Sources.runs(call, self), index -> Terms.and(Terms.le(from, index), Terms.lt(index, to))), marks);
         }
-        return Store.immutable(
-                reindexed(Store.shallow(call, self), Terms.sub(to, from), index -> Terms.add(index, from)));
+        Datum.Keyed part = reindexed(Store.shallow(call, self), Terms.sub(to, from), index -> Terms.add(index, from));
+        return Store.immutable(part.from(part.origin().sharedWith(marks)));
     }
 
     static Datum.Keyed reindexed(Datum.Keyed list, Term length, UnaryOperator<Term> oldIndex) {
@@ -266,10 +267,10 @@ final class Lists {
 
     /** A sequence as an immutable value; anything else as it is. */
     static Val asData(Call call, Val value) {
-        if (!(value instanceof Val.Sequence)) {
+        if (!(value instanceof Val.Sequence sequence)) {
             return value;
         }
-        Datum.Keyed list = Keys.empty(List.class);
+        Datum.Keyed list = Keys.empty(List.class).from(Datum.Origin.of(List.class).sharedWith(sequence.sharers()));
         for (Run each : Sources.runs(call, value)) {
             if (each.element() instanceof Val.Poison) {
                 return each.element();

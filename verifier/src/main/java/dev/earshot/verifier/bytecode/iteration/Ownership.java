@@ -47,6 +47,7 @@ public final class Ownership {
     private final Map<Val.Cell, List<Object>> fields = new HashMap<>();
     private final Map<Part, Site> changed = new LinkedHashMap<>();
     private final Set<Part> shared = new HashSet<>();
+    private final Sublists sublists = new Sublists();
     private boolean isUpdate;
 
     private final Set<Object> refused = new HashSet<>();
@@ -115,13 +116,15 @@ public final class Ownership {
                     || (Helpers.isOne(cell) && lent.contains(new Part(cell, false)))
                     || roots.stream().anyMatch(held::overlaps);
             if (isAliased) {
-                shared.add(new Part(held.place, false));
+ shared.add(new Part(held.place, false));
+ sublists.mayShare(held.place, held.cell.type());
             }
             if (isAliased || loans.contains(loan(cell, true))) {
                 shared.add(new Part(held.place, true));
             }
         }
-        changed.forEach((part, site) -> {
+        sublists.requireAlone(call.machine().refusals);
+ changed.forEach((part, site) -> {
             if (shared.contains(part) && refused.add(((List<?>) part.owner).get(0))) {
                 call.machine()
                         .refusals
@@ -144,9 +147,12 @@ public final class Ownership {
                     content(Store.where(call, either.condition()), place, either.then(), roots, loans),
                     content(Store.where(call, Terms.not(either.condition())), place, either.otherwise(), roots, loans));
         }
-        Store.roots(call, value)
-                .forEach((cell, depth) -> roots.add(
-                        new Holding(place, cell, depth > 0, call.path().all())));
+        Store.roots(call, value).forEach((cell, depth) -> {
+            roots.add(new Holding(place, cell, depth > 0, call.path().all()));
+            if (!(value instanceof Val.Slice slice) || slice.start().equals(Val.Data.NULL)) {
+                sublists.holds(place, Set.of(loan(cell, false), loan(cell, true)));
+            }
+        });
         if (value instanceof Val.Cell cell && Helpers.isOne(cell)) {
             return Helpers.value(call, cell, (field, held) -> content(call, inside(place, field), held, roots, loans));
         }
@@ -158,6 +164,7 @@ public final class Ownership {
                 : value instanceof Val.Clash ? value : Lists.asData(call, Store.read(call, value));
         if (content instanceof Val.Data data) {
             collect(data.datum(), new Part(place, false), true, loans);
+ sublists.holds(place, data.datum());
         }
         return content;
     }
@@ -185,6 +192,21 @@ public final class Ownership {
         lent.add(new Part(cell, true));
         lent.add(new Part(cell, depth > 0));
         return loan(cell, depth > 0);
+    }
+
+    /** The sharers of a sublist that the call takes of the list. */
+    Set<Object> marksOfSublist(Call call, Val list) {
+        Set<Object> marks = new HashSet<>(Store.sharers(call, list));
+        Map<Val.Cell, Integer> roots = Store.roots(call, list);
+        boolean isLocal = marks.isEmpty() && roots.keySet().stream().noneMatch(fields::containsKey);
+        Set<Object> shown = new HashSet<>(marks);
+        roots.forEach((cell, depth) -> shown.addAll(List.of(loan(cell, false), loan(cell, depth > 0))));
+        shown.remove(Datum.Origin.FOREIGN);
+        // messages and outputs are copied
+        if (List.of(Target.Kind.INIT, Target.Kind.UPDATE).contains(call.machine().target.kind)) {
+            marks.add(new Sublists.Mark(call.site(), shown, isLocal));
+        }
+        return marks;
     }
 
     private static Part loan(Val.Cell cell, boolean isInner) {

@@ -182,7 +182,7 @@ final class Store {
             }
             Val old = held(call, cell);
             Val now = old instanceof Val.Sequence
-                    ? (content instanceof Val.Sequence ? content : new Val.Sequence(Sources.runs(call, content)))
+                    ? new Val.Sequence(content instanceof Val.Sequence list ? list.runs() : Sources.runs(call, content))
                     : new Val.Data(keyed(call, content).from(keyed(call, old).origin()));
             call.heap().put(cell, Conditionals.join(guard, now, old));
         } else {
@@ -329,6 +329,13 @@ final class Store {
                 Datum.isSet(datum),
                 keyed.from(keyed.origin().or(keyed.origin().sharedWith(sharers)))
                         .with(keyed.extent(), lent(keyed.value(), sharers)));
+    }
+
+    /** The marks of those who may hold the list, set, map or array too. */
+    static Set<Object> sharers(Call call, Val value) {
+        return read(call, value) instanceof Val.Sequence list
+                ? list.sharers()
+                : keyed(call, value).origin().sharers();
     }
 
     static Val immutable(Datum.Keyed keyed) {

@@ -33,8 +33,7 @@ public final class Substitutions {
         }
         if (value instanceof Val.Sequence sequence) {
             return new Val.Sequence(sequence.runs().stream()
-                    .map(run -> new Run(run.domain().map(change), map(run.element(), change)))
-                    .toList());
+                    .map(run -> new Run(run.domain().map(change), map(run.element(), change))).toList(), sequence.sharers());
         }
         if (value instanceof Val.Data data) {
             return new Val.Data(data.datum().map(change));

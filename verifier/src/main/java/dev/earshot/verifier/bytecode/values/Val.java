@@ -10,7 +10,10 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a local variable or stack slot holds while code is read. */
 public sealed interface Val {
@@ -168,11 +171,19 @@ public sealed interface Val {
     /** A global state in a claim. */
     record Global(View view) implements Val {}
 
-    /** A list whose length need not be known. */
-    record Sequence(List<Run> runs) implements Val {
+    /** A list whose length need not be known. One that shows another list or an array has the sharers of that. */
+    record Sequence(List<Run> runs, Set<Object> sharers) implements Val {
         /** Copies the list. */
         public Sequence {
             runs = List.copyOf(runs);
+        }
+
+        public Sequence(List<Run> runs) {
+            this(runs, Set.of());
+        }
+
+        public Sequence sharedWith(Set<Object> more) {
+            return new Sequence(runs, Stream.concat(sharers.stream(), more.stream()).collect(Collectors.toSet()));
         }
     }
 
