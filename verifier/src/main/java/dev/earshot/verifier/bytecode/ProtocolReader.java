@@ -9,6 +9,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.TypeArguments;
 import dev.earshot.specs.parts.Part;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.FieldUses;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -316,8 +317,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             }
             values = model.values(heap);
         } catch (Unreadable problem) {
-            ClassFiles.Code written = machine.files.written(code);
-            machine.refusals.add(new Site(null, written, Lines.first(written.method())), problem);
+            machine.refusals.add(problem.field().flatMap(FieldUses::first).orElse(at(code, heap).site()), problem);
         } catch (Machine.NeverReturns never) {
             machine.refusals.add(
                     at(code, heap).site(), new Unreadable("a list with null is stored; use Optional for its elements"));

@@ -402,6 +402,14 @@ public final class Model {
         });
     }
 
+    private boolean fits(Object key, Datum value) {
+        try {
+            return Fitting.fits(variables.get(key).layout(), value);
+        } catch (Unreadable problem) {
+            throw Unreadable.ofField(PartField.of(key), problem);
+        }
+    }
+
     /** The values of the state variables in the heap, in order; null if one is poison. */
     public List<Datum> values(Map<Object, Val> heap) {
         List<Datum> values = new ArrayList<>();
@@ -418,7 +426,7 @@ public final class Model {
                                 + "; the state is made of numbers, truth values, enums, records and values",
                         field.getName());
             }
-            if (!Fitting.fits(variables.get(key).layout(), data.datum())) {
+            if (!fits(key, data.datum())) {
                 throw new Unreadable(
                         "field " + field.getName() + " is left with " + Describe.kind(data)
                                 + " that is not of its type, "

@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
-import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.models.MapModel;
@@ -62,7 +61,7 @@ final class Containers {
         if (Store.read(call, source) instanceof Val.Data data
                 && data.datum() instanceof Datum.Keyed keyed
                 && keyed.origin().family() == origin.family()
-                && (!origin.isSorted() || keyed.key() instanceof Datum.Atom)
+                && (!origin.isSorted() || (keyed.key() instanceof Datum.Atom key && Sort.isOrdered(key.term().sort())))
                 && !(origin.isIndexed() && keyed.extent() instanceof Literal)) {
             return Store.allocate(call, Store.shallow(call, source).from(origin));
         }
@@ -128,16 +127,10 @@ final class Containers {
         };
     }
 
-    /** The JDK may search either collection. Only null, or an author's own equals, would show which. */
+    /** The JDK may search either collection. Only a key that is refused would show which. */
     private static Val disjoint(Call call) {
-        for (Val side : List.of(call.nonNull(0), call.nonNull(1))) {
-            for (Run run : withoutNull(call, Sources.runs(call, side))) {
-                if (run.element() instanceof Val.Data data) {
-                    Equality.requireBuiltIn(call, data.datum(), "leave that equals out");
-                    Equality.requireBuiltInHash(call, data.datum());
-                }
-            }
-        }
+        Maps.requireKeys(call, call.nonNull(0), call.nonNull(1));
+        Maps.requireKeys(call, call.nonNull(1), call.nonNull(0));
         return Models.of(call, CollectionsModel.class);
     }
 
@@ -238,8 +231,8 @@ final class Containers {
                         Models.call(call, call.name(), self, Maps.present(call, call.argument(1)));
                     case "removeAll" -> {
                         if (Set.class.isAssignableFrom(family(call, self))) {
-                            // a set may look up each of them, and a sorted one then throws on null
-                            withoutNull(call, Sources.runs(call, call.nonNull(1)));
+                            // a set may look up each of them
+ Maps.requireKeys(call, self, call.nonNull(1));
                         }
                         yield Models.of(call, CollectionsModel.class);
                     }

@@ -17,6 +17,7 @@ import dev.earshot.verifier.bytecode.values.Run;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -115,8 +116,10 @@ final class Maps {
         if (call.name().equals("removeIf")) {
             return removeIf(call, view);
         }
-        if (call.name().equals("clear")) {
-            return operate(call.with(List.of(view.map)), method);
+        if (call.name().equals("clear") || (call.name().equals("contains") && view.part.equals("keySet"))) {
+            List<Val> arguments = new ArrayList<>(call.arguments());
+            arguments.set(0, view.map);
+            return operate(call.with(arguments), method);
         }
         return call.name().equals("remove") && view.part.equals("keySet")
                 ? Val.bool(operate(call.with(List.of(view.map, call.argument(1))), method)
@@ -174,16 +177,39 @@ final class Maps {
 
     static Datum key(Call call, Datum.Keyed in, Val value) {
         Datum datum = call.datum(value);
-        Equality.requireBuiltIn(call, datum, "leave that equals out");
-        Equality.requireBuiltInHash(call, datum);
+        requireKey(call, in, Arrival.whole(datum));
         call.requireModelled(Arrival.isWhole(datum), "no null is put into a collection, or looked up in one");
-        Datum key = Arrival.whole(datum);
-        if (in.origin().mayCompare() && !(key instanceof Datum.Atom || key instanceof Datum.Nothing)) {
-            throw new Unreadable(
-                    "a sorted set or map of " + Describe.kind(key) + "; use a HashSet or HashMap, and Collections.min",
-                    call.name());
+        return Arrival.whole(datum);
+    }
+
+    private static void requireKey(Call call, Datum.Keyed in, Datum key) {
+        Equality.requireBuiltIn(call, key, "leave that equals out");
+        Equality.requireBuiltInHash(call, key);
+        if (in.origin().mayCompare()) {
+            Keys.requireSortable(key, call.name());
         }
-        return key;
+        // a field that is declared as a Set or Map may hold a sorted one, which throws on another type
+        boolean isStored = Rewriting.functions(in.extent()).stream().anyMatch(each -> each.role() == Role.STATE);
+        if ((in.origin().mayCompare() || (isStored && in.origin().type().isInterface()))
+                && in.key() instanceof Datum.Atom held
+                && Keys.pattern(held, key) instanceof Datum.Choice) {
+            throw new Unreadable(
+                    Describe.kind(key) + " is used as a key beside " + Describe.kind(held)
+                            + ", which a sorted set or map cannot compare; test its type first", call.name()); } }
+
+    /** Checks the elements for which the JDK may search a collection or the keys of a map. */
+    static void requireKeys(Call call, Val searched, Val elements) {
+        Val owner = searched instanceof Val.Opaque view && view.content() instanceof View of && of.part.equals("keySet")
+                ? of.map
+                : searched;
+        Val content = Store.read(call, owner);
+        Sequences.flatMap(call, Sources.runs(call, elements), (inner, element) -> {
+            if (present(inner, element) instanceof Val.Data key) {
+                requireKey(inner, content instanceof Val.Data data && data.datum() instanceof Datum.Keyed in
+                        && !in.origin().isIndexed() ? in : Keys.empty(Set.class), key.datum());
+            }
+            return List.of();
+        });
     }
 
     static List<Run> runs(Call call, Val map, String part, boolean isOfIterator) {

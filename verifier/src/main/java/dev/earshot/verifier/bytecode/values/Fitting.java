@@ -4,6 +4,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Layout;
+import dev.earshot.verifier.transition.Tense;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -38,11 +39,8 @@ public final class Fitting {
             return cases != null && cases.stream().allMatch(each -> fits(choice, each));
         }
         if (layout instanceof Layout.Keyed keyed) {
-            if (value instanceof Datum.Keyed given
-                    && given.origin().mayCompare()
-                    && !(keyed.key() instanceof Layout.Plain)) {
-                throw new Unreadable(
-                        "a sorted set or map of records is stored; use a HashSet or HashMap, and Collections.min");
+            if (value instanceof Datum.Keyed given && given.origin().mayCompare()) {
+                Keys.requireSortable(keyed.key().read(List.of(), Tense.NOW), "new");
             }
             return value instanceof Datum.Keyed given
                     && given.origin().family() == keyed.origin().family()

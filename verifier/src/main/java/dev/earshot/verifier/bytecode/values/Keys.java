@@ -43,6 +43,17 @@ public final class Keys {
         return new Datum.Atom(index, Integer.class);
     }
 
+    /** Refuses a key that a sorted set or map cannot compare, or not in a way that is read. */
+    public static void requireSortable(Datum key, String token) {
+        if (key instanceof Datum.Atom atom ? !Sort.isOrdered(atom.term().sort()) : !(key instanceof Datum.Nothing)) {
+            throw new Unreadable(
+                    "a sorted set or map of " + Describe.kind(key) + (key instanceof Datum.Atom
+                            ? ", which is not Comparable; use a HashSet or HashMap, a PidSet, or index() as the key"
+                            : "; use a HashSet or HashMap, and Collections.min"),
+                    token);
+        }
+    }
+
     public static Found find(Datum.Keyed in, Datum key) {
         both(in.key(), key);
         return find(in, parts(key, true));
