@@ -48,8 +48,13 @@ enum Monoid {
     }
 
     Term total(Domain domain, Term each) {
-        if (this != SUM) {
-            return this == OR ? domain.where(each).exists() : domain.forAll(each);
+        if (this == AND) {
+            // a condition on one key of a map is stated without the other keys
+            Domain failing = domain.where(Terms.and(each.operands(Operator.OR).stream().map(Terms::not).toList()));
+            return failing.reduced().domain().variables().isEmpty() ? Terms.not(failing.exists()) : domain.forAll(each);
+        }
+        if (this == OR) {
+            return domain.where(each).exists();
         }
         List<Term> sum = new ArrayList<>();
         Objects.requireNonNull(weights(each)).forEach((weight, when) -> {
