@@ -1,6 +1,7 @@
 package dev.earshot.verifier.transition;
 
 import dev.earshot.verifier.formula.Apply;
+import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Operator;
 import dev.earshot.verifier.formula.Printer;
@@ -12,6 +13,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Prints a transition system for people: the state, the rounds, what is to be proved besides, the claims. */
 final class SystemPrinter {
@@ -38,10 +42,10 @@ final class SystemPrinter {
     private void head() {
         line(system.name());
         line("state");
-        system.functions()
-                .forEach(function -> line("  " + function.name() + ": "
-                        + (function.parameters().size() > 1 ? "set of " : "")
-                        + (function.parameters().size() > 1 ? "PID" : function.result())));
+        Set<Function> sets = system.variables().stream()
+                .flatMap(variable -> sets(variable.layout()))
+                .collect(Collectors.toSet());
+        system.functions().forEach(function -> line("  " + function.name() + ": " + type(function, sets.contains(function))));
         if (!system.parameters().isEmpty()) {
             line("parameters");
             system.parameters().forEach(parameter -> line("  " + parameter.name()));
@@ -63,11 +67,37 @@ final class SystemPrinter {
         }
     }
 
+    /** The functions that say which elements or keys there are. */
+    private static Stream<Function> sets(Layout layout) {
+        if (layout instanceof Layout.Keyed keyed) {
+            return Stream.concat(
+                    keyed.origin().isIndexed() ? Stream.empty() : Stream.of(keyed.extent()),
+                    keyed.content().stream().flatMap(SystemPrinter::sets));
+        }
+        if (layout instanceof Layout.Product product) {
+            return product.components().stream().flatMap(SystemPrinter::sets);
+        }
+        if (layout instanceof Layout.Choice choice) {
+            return choice.cases().stream().flatMap(each -> sets(each.layout()));
+        }
+        if (layout instanceof Layout.Maybe maybe) {
+            return sets(maybe.content());
+        }
+        return layout instanceof Layout.Members members ? Stream.of(members.function()) : Stream.empty();
+    }
+
+    private static String type(Function function, boolean isSet) {
+        List<String> keys = function.parameters().stream().skip(1).map(String::valueOf).toList();
+        if (keys.isEmpty()) {
+            return function.result().toString();
+        }
+        String key = keys.size() == 1 ? keys.get(0) : "(" + String.join(", ", keys) + ")";
+        return isSet ? "set of " + key : "map from " + key + " to " + function.result();
+    }
+
     private static String name(Layout.Update update, String prime) {
-        boolean set = update.arguments().size() > 1;
-        return update.function().name()
-                + prime
-                + (set ? "(" + update.arguments().get(1).name() + ")" : "");
+        List<String> keys = update.arguments().stream().skip(1).map(Var::name).toList();
+        return update.function().name() + prime + (keys.isEmpty() ? "" : "(" + String.join(", ", keys) + ")");
     }
 
     private void round(RoundRelation round) {
