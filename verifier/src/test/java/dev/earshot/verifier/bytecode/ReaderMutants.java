@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode;
 
-import dev.earshot.specs.ProcessHost;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.meanings.Meanings;
@@ -225,9 +224,7 @@ final class ReaderMutants {
     }
 
     private static boolean couldBeCalledFor(Method one, Method other) {
-        // a joint's methods take any process in Java, but have a meaning only for a sequence
         return !one.equals(other)
-                && other.getDeclaringClass() != ProcessHost.Joint.class
                 && kind(one.getReturnType()) == kind(other.getReturnType())
                 && operands(one).equals(operands(other));
     }

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.meanings;
 
 import dev.earshot.specs.ProcessHost.Joint;
+import dev.earshot.specs.parts.Part;
 import dev.earshot.specs.parts.PartState;
 import dev.earshot.specs.parts.Side;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -62,8 +63,18 @@ final class SequenceMeanings {
         return ((Val.Global) call.argument(0)).view();
     }
 
+    private static Part sequence(Call call, View view) {
+        Part whole = call.machine().model.part(view);
+        if (!whole.isSequence()) {
+            throw new Unreadable(
+                    call.name() + "() of " + whole.type().getSimpleName() + ", which has no parts; use it on a Sequence",
+                    call.name());
+        }
+        return whole;
+    }
+
     private static View inner(Call call, View view, Side side) {
-        return view.of(call.machine().model.part(view).part(side));
+        return view.of(sequence(call, view).part(side));
     }
 
     private static Val.Process part(Call call, Side side) {
