@@ -30,7 +30,11 @@ public final class Casts {
     /** When the value is an instance of the class. */
     static Term isInstance(Step step, Val value, String internalName) {
         Class<?> type = ClassFiles.load(internalName, step.activation().code.owner());
-        return Terms.and(value.isSet(), fits(step.machine(), value.target(), type));
+        return isInstance(step.machine(), value, type);
+    }
+
+    public static Term isInstance(Machine machine, Val value, Class<?> type) {
+        return Terms.and(value.isSet(), fits(machine, value.target(), type));
     }
 
     private static Term fits(Machine machine, Val value, Class<?> type) {

@@ -1,6 +1,8 @@
 package dev.earshot.verifier.bytecode.meanings;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.interpretation.Call;
+import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Switches;
@@ -28,6 +30,8 @@ final class ObjectMeanings {
         table.add(objects, "requireNonNull(Object)", call -> call.nonNull(0));
         table.add(objects, "requireNonNull(Object, String)", call -> call.nonNull(0));
         table.add(Enum.class, "ordinal()", call -> Switches.ordinal((Datum.Atom) call.datum(0)));
+        table.add(Class.class, "isInstance(Object)", call -> Val.bool(Casts.isInstance(call.machine(), call.argument(1), named(call))));
+        table.add(Class.class, "cast(Object)", call -> Casts.cast(call, call.argument(1), named(call)));
         for (String method : new String[] {"hashCode", "toString", "getClass"}) {
             table.add(Object.class, method + "()", call -> {
                 throw new Unreadable(
@@ -36,5 +40,10 @@ final class ObjectMeanings {
                         call.name());
             });
         }
+    }
+
+    /** Only a constant can be the receiver, since the state holds no class. */
+    private static Class<?> named(Call call) {
+        return (Class<?>) ((Val.Live) call.argument(0)).object();
     }
 }
