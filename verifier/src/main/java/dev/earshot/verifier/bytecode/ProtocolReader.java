@@ -317,7 +317,11 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             }
             values = model.values(heap);
         } catch (Unreadable problem) {
-            machine.refusals.add(problem.field().flatMap(FieldUses::first).orElse(at(code, heap).site()), problem);
+            machine.refusals.add(
+                    problem.field()
+                            .flatMap(FieldUses::first)
+                            .orElse(at(code, heap).site()),
+                    problem);
         } catch (Machine.NeverReturns never) {
             machine.refusals.add(
                     at(code, heap).site(), new Unreadable("a list with null is stored; use Optional for its elements"));

@@ -45,7 +45,8 @@ final class SystemPrinter {
         Set<Function> sets = system.variables().stream()
                 .flatMap(variable -> sets(variable.layout()))
                 .collect(Collectors.toSet());
-        system.functions().forEach(function -> line("  " + function.name() + ": " + type(function, sets.contains(function))));
+        system.functions()
+                .forEach(function -> line("  " + function.name() + ": " + type(function, sets.contains(function))));
         if (!system.parameters().isEmpty()) {
             line("parameters");
             system.parameters().forEach(parameter -> line("  " + parameter.name()));
@@ -87,7 +88,8 @@ final class SystemPrinter {
     }
 
     private static String type(Function function, boolean isSet) {
-        List<String> keys = function.parameters().stream().skip(1).map(String::valueOf).toList();
+        List<String> keys =
+                function.parameters().stream().skip(1).map(String::valueOf).toList();
         if (keys.isEmpty()) {
             return function.result().toString();
         }

@@ -2,7 +2,8 @@ package dev.earshot.verifier.bytecode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.earshot.verifier.bytecode.purity.ValueMethods;
+import dev.earshot.verifier.bytecode.library.Library;
+import dev.earshot.verifier.bytecode.library.Trait;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.math.BigInteger;
@@ -27,41 +28,47 @@ class ValuesTest {
             OptionalInt.class,
             OptionalLong.class);
 
+    private static boolean isMethod(Class<?> owner, String name, String descriptor) {
+        return Library.row(owner, name, descriptor, true)
+                .filter(row -> row.is(Trait.VALUES))
+                .isPresent();
+    }
+
     private static Stream<Method> methods() {
         return CLASSES.stream()
                 .flatMap(type -> Arrays.stream(type.getMethods())
-                        .filter(method ->
-                                ValueMethods.isMethod(type, method.getName(), Type.getMethodDescriptor(method))));
+                        .filter(method -> isMethod(type, method.getName(), Type.getMethodDescriptor(method))));
     }
 
     @Test
     void values_are_asked_only_for_values_and_by_methods_that_nobody_writes_anew() {
         assertThat(CLASSES).allSatisfy(type -> {
-            assertThat(ValueMethods.isOf(type)).isTrue();
+            assertThat(type == Math.class || Library.isValue(Type.getType(type)))
+                    .isTrue();
             assertThat(Modifier.isFinal(type.getModifiers())).isTrue();
         });
         assertThat(methods()).hasSizeGreaterThan(200).allSatisfy(method -> {
-            assertThat(ValueMethods.isOf(Type.getReturnType(method))).isTrue();
+            assertThat(Library.isValue(Type.getReturnType(method))).isTrue();
             assertThat(method.getName().equals("equals")
                             || Arrays.stream(method.getParameterTypes())
-                                    .allMatch(type -> ValueMethods.isOf(Type.getType(type))))
+                                    .allMatch(type -> Library.isValue(Type.getType(type))))
                     .isTrue();
         });
     }
 
     @Test
     void what_asks_the_machine_or_an_object_of_others_is_not_among_them() {
-        assertThat(ValueMethods.isMethod(Integer.class, "getInteger", "(Ljava/lang/String;)Ljava/lang/Integer;"))
+        assertThat(isMethod(Integer.class, "getInteger", "(Ljava/lang/String;)Ljava/lang/Integer;"))
                 .isFalse();
-        assertThat(ValueMethods.isMethod(Math.class, "random", "()D")).isFalse();
-        assertThat(ValueMethods.isMethod(String.class, "toLowerCase", "()Ljava/lang/String;"))
+        assertThat(isMethod(Math.class, "random", "()D")).isFalse();
+        assertThat(isMethod(String.class, "toLowerCase", "()Ljava/lang/String;"))
                 .isFalse();
-        assertThat(ValueMethods.isMethod(String.class, "contains", "(Ljava/lang/CharSequence;)Z"))
+        assertThat(isMethod(String.class, "contains", "(Ljava/lang/CharSequence;)Z"))
                 .isFalse();
-        assertThat(ValueMethods.isMethod(String.class, "valueOf", "(Ljava/lang/Object;)Ljava/lang/String;"))
+        assertThat(isMethod(String.class, "valueOf", "(Ljava/lang/Object;)Ljava/lang/String;"))
                 .isFalse();
-        assertThat(ValueMethods.isMethod(String.class, "getChars", "(II[CI)V")).isFalse();
-        assertThat(ValueMethods.isMethod(BigInteger.class, "signum", "()I")).isFalse();
-        assertThat(ValueMethods.isOf(BigInteger.class)).isFalse();
+        assertThat(isMethod(String.class, "getChars", "(II[CI)V")).isFalse();
+        assertThat(isMethod(BigInteger.class, "signum", "()I")).isFalse();
+        assertThat(Library.isValue(Type.getType(BigInteger.class))).isFalse();
     }
 }

@@ -12,25 +12,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -60,6 +55,13 @@ public final class ClassFiles {
                 name = (end < 0 ? around : around.substring(0, end)) + " (lambda)";
             }
             return simple.replace('$', '.') + "." + name;
+        }
+
+        /** Whether it is the {@code equals}, {@code hashCode} or {@code toString} that the compiler writes for a record. */
+        public boolean isOfRecord() {
+            return Stream.of(method.instructions.toArray())
+                    .anyMatch(each -> each instanceof InvokeDynamicInsnNode dynamic
+                            && dynamic.bsm.getOwner().equals("java/lang/runtime/ObjectMethods"));
         }
 
         public CodePlace at(int line) {
@@ -257,20 +259,23 @@ public final class ClassFiles {
                         RoundProcess.class.getProtectionDomain().getCodeSource());
     }
 
-    /** Whether it is one of the mutable collections that the reader knows. */
-    public static boolean isCollection(Class<?> type) {
-        return List.of(
-                        ArrayList.class,
-                        LinkedList.class,
-                        ArrayDeque.class,
-                        HashSet.class,
-                        LinkedHashSet.class,
-                        TreeSet.class,
-                        HashMap.class,
-                        LinkedHashMap.class,
-                        TreeMap.class,
-                        EnumMap.class)
-                .contains(type);
+    /** The class and all classes and interfaces that it extends or implements; {@code Object} too for an interface. */
+    public static Set<Class<?>> above(Class<?> type) {
+        Set<Class<?>> found = new LinkedHashSet<>();
+        for (Class<?> c = type; c != null; c = c.getSuperclass()) {
+            found.add(c);
+            for (Class<?> parent : c.getInterfaces()) {
+                found.addAll(above(parent));
+            }
+        }
+        found.add(Object.class);
+        return found;
+    }
+
+    /** The name of the type without its package. */
+    public static String simpleName(Type type) {
+        String name = type.getClassName();
+        return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
     }
 
     /** Whether it is a named class of the author that is no record, and whose objects a process can own. */

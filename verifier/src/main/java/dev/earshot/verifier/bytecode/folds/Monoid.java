@@ -50,7 +50,8 @@ enum Monoid {
     Term total(Domain domain, Term each) {
         if (this == AND) {
             // a condition on one key of a map is stated without the other keys
-            Domain failing = domain.where(Terms.and(each.operands(Operator.OR).stream().map(Terms::not).toList()));
+            Domain failing = domain.where(Terms.and(
+                    each.operands(Operator.OR).stream().map(Terms::not).toList()));
             return failing.reduced().domain().variables().isEmpty() ? Terms.not(failing.exists()) : domain.forAll(each);
         }
         if (this == OR) {

@@ -171,7 +171,8 @@ record Selection(Term eligible, Map<Recurrence, Term> alone, Ranking preference)
                         changes(choice.argument(1), current, done),
                         changes(choice.argument(2), current, done));
             } else {
-                known = step.sort() == Sort.BOOL && Rewriting.contains(step, current::equals) ? Terms.not(Terms.eq(step, current))
+                known = step.sort() == Sort.BOOL && Rewriting.contains(step, current::equals)
+                        ? Terms.not(Terms.eq(step, current))
                         : Literal.of(!step.equals(current));
             }
             done.put(step, known);

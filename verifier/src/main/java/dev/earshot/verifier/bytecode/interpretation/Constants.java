@@ -7,6 +7,7 @@ import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -87,7 +88,7 @@ public final class Constants {
                     : value;
         }
         if (value instanceof Val.Live live
-                && (ClassFiles.isCollection(live.object().getClass())
+                && (Library.isCollection(live.object().getClass())
                         || live.object() instanceof EnumSet<?>
                         || live.object().getClass().isArray())
                 && owners.put(live.object(), field) == null) {
@@ -208,10 +209,7 @@ public final class Constants {
         if (object instanceof Float || object instanceof Double) {
             throw Instructions.floating();
         }
-        if ((object instanceof List<?> || object instanceof Set<?> || object instanceof Map<?, ?>)
-                && object.getClass()
-                        .getName()
-                        .matches("java\\.util\\.(ImmutableCollections\\$|Collections\\$(Empty|Singleton)).*")) {
+        if (Library.isImmutable(object.getClass())) {
             return keyed(object, Datum.Origin.of(object.getClass()).family(), Set.of(Datum.Origin.FOREIGN));
         }
         return object instanceof Record record ? product(record) : null;

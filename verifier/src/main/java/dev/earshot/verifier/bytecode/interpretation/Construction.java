@@ -4,6 +4,7 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -32,7 +33,7 @@ public final class Construction {
                     "new");
         }
         boolean isPart = RoundProcess.class.isAssignableFrom(type) && step.machine().target.inConstructor;
-        if (!isPart && !type.isRecord() && !ClassFiles.isCollection(type) && !ClassFiles.isHelper(type)) {
+        if (!isPart && !type.isRecord() && !Library.isCollection(type) && !ClassFiles.isHelper(type)) {
             throw new Unreadable(
                     "new " + type.getSimpleName()
                             + "; only your own classes, arrays, lists, sets and maps are made in rounds and claims: "

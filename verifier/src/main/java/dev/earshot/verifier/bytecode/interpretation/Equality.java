@@ -26,8 +26,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 
 /** {@code ==}, {@code equals} and {@code compareTo}. */
 public final class Equality {
@@ -109,7 +107,7 @@ public final class Equality {
         if (ClassFiles.isOfJdk(owner) || owner == Pid.class || owner == PidSet.class || owner == PidMap.class) {
             return false;
         }
-        return !owner.isRecord() || !isStructural(machine.files.code(method));
+        return !owner.isRecord() || !machine.files.code(method).isOfRecord();
     }
 
     /** {@code a.equals(b)} as a library's code calls it; a is not null. */
@@ -304,18 +302,7 @@ public final class Equality {
     /** Whether the record has the {@code equals} that the compiler writes. */
     public static boolean isStructural(Class<?> record) {
         ClassFiles files = new ClassFiles();
-        return isStructural(files.code(files.selected(record, "equals", EQUALS)));
-    }
-
-    /** Whether it is the {@code equals} that every record has. */
-    private static boolean isStructural(ClassFiles.Code code) {
-        for (AbstractInsnNode instruction : code.method().instructions) {
-            if (instruction instanceof InvokeDynamicInsnNode dynamic
-                    && dynamic.bsm.getOwner().equals("java/lang/runtime/ObjectMethods")) {
-                return true;
-            }
-        }
-        return false;
+        return files.code(files.selected(record, "equals", EQUALS)).isOfRecord();
     }
 
     private static Term atoms(Datum.Atom a, Datum.Atom b) {

@@ -3,6 +3,8 @@ package dev.earshot.verifier.bytecode.interpretation;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.Library;
+import dev.earshot.verifier.bytecode.library.Trait;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -71,6 +73,7 @@ final class Invocations {
     static Val ofClass(Call call, Class<?> owner) {
         Method method = call.machine().files.method(owner, call.name(), call.descriptor());
         requireStatic(method, true);
+        requireRow(method);
         Optional<Meaning> iterating = call.machine().iteration.meaning(call, method);
         if (iterating.isPresent()) {
             return iterating.get().of(call);
@@ -86,6 +89,16 @@ final class Invocations {
             throw Suggestions.unknown(method.getDeclaringClass(), call.name());
         }
         return inline(call, call.machine().files.code(method));
+    }
+
+    private static void requireRow(Method method) {
+        Class<?> owner = method.getDeclaringClass();
+        // a private one is a lambda in a default method of a function
+        if (Library.covers(owner)
+                && !Modifier.isPrivate(method.getModifiers())
+                && Library.row(method).filter(row -> !row.is(Trait.UNREAD)).isEmpty()) {
+            throw Suggestions.unknown(owner, method.getName());
+        }
     }
 
     private static void requireStatic(Method method, boolean isStatic) {
@@ -119,6 +132,7 @@ final class Invocations {
     private static Val ofObject(Call call, Val receiver, Method named) {
         Optional<Meaning> iterating = call.machine().iteration.meaning(call, named);
         if (iterating.isPresent()) {
+            requireRow(named);
             return iterating.get().of(call);
         }
         if (Modifier.isPrivate(named.getModifiers())) {
@@ -193,6 +207,7 @@ final class Invocations {
 
     /** Runs exactly this method; the receiver is not null. */
     static Val run(Call call, Method method) {
+        requireRow(method);
         if (Equality.isEquals(method)) {
             return Val.bool(Equality.equals(call, method));
         }

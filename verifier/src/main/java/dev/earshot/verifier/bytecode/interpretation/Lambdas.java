@@ -2,6 +2,7 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
@@ -237,7 +238,7 @@ public final class Lambdas {
 
     private static Val constructed(Call call, Val.Handle handle, List<Val> arguments) {
         if (!handle.owner().isRecord()
-                && !ClassFiles.isCollection(handle.owner())
+                && !Library.isCollection(handle.owner())
                 && !ClassFiles.isHelper(handle.owner())) {
             throw new Unreadable(
                     "new " + handle.owner().getSimpleName() + "; only records are made in rounds and claims");

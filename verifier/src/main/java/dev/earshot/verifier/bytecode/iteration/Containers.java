@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.iteration;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
+import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.models.MapModel;
 import dev.earshot.verifier.bytecode.values.Keys;
@@ -17,8 +18,6 @@ import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +33,7 @@ final class Containers {
     static Val construct(Call call, Class<?> type) {
         Type[] parameters = Type.getArgumentTypes(call.descriptor());
         String taken = parameters.length == 0 ? "" : parameters[0].getClassName();
-        if (parameters.length > 1
-                || taken.equals(Comparator.class.getName())
-                || (type == EnumMap.class && taken.equals(Map.class.getName()))) {
+        if (Library.row(type, "<init>", call.descriptor(), false).isEmpty()) {
             throw new Unreadable(
                     "this constructor of " + type.getSimpleName()
                             + "; use a HashSet or HashMap without arguments, and sort where the order matters",
@@ -61,7 +58,9 @@ final class Containers {
         if (Store.read(call, source) instanceof Val.Data data
                 && data.datum() instanceof Datum.Keyed keyed
                 && keyed.origin().family() == origin.family()
-                && (!origin.isSorted() || (keyed.key() instanceof Datum.Atom key && Sort.isOrdered(key.term().sort())))
+                && (!origin.isSorted()
+                        || (keyed.key() instanceof Datum.Atom key
+                                && Sort.isOrdered(key.term().sort())))
                 && !(origin.isIndexed() && keyed.extent() instanceof Literal)) {
             return Store.allocate(call, Store.shallow(call, source).from(origin));
         }
@@ -90,7 +89,7 @@ final class Containers {
         return switch (method.getName()) {
             case "of", "emptyList", "emptySet", "emptyMap", "singleton", "singletonList", "singletonMap" ->
                 owner == EnumSet.class && method.isVarArgs() ? null : call -> listed(call, method);
-            case "copyOf" -> owner == EnumSet.class ? null : call -> frozen(call, copy(call, result, call.nonNull(0)));
+            case "copyOf" -> call -> frozen(call, copy(call, result, call.nonNull(0)));
             case "allOf" ->
                 call -> {
                     if (!(call.nonNull(0) instanceof Val.Live live
@@ -232,7 +231,7 @@ final class Containers {
                     case "removeAll" -> {
                         if (Set.class.isAssignableFrom(family(call, self))) {
                             // a set may look up each of them
- Maps.requireKeys(call, self, call.nonNull(1));
+                            Maps.requireKeys(call, self, call.nonNull(1));
                         }
                         yield Models.of(call, CollectionsModel.class);
                     }

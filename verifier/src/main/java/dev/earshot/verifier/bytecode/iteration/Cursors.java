@@ -71,12 +71,7 @@ final class Cursors {
 
     /** A method of an iterator. */
     static Val operate(Call call) {
-        return switch (call.name()) {
-            case "hasNext" -> hasNext(call);
-            case "next" -> next(call);
-            default ->
-                throw new Unreadable("Iterator." + call.name() + "; use for (M m : in), or removeIf", call.name());
-        };
+        return call.name().equals("hasNext") ? hasNext(call) : next(call);
     }
 
     private static Val hasNext(Call call) {

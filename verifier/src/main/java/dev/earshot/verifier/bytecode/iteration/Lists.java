@@ -19,7 +19,6 @@ import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
-import java.util.Stack;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -32,9 +31,7 @@ final class Lists {
     private Lists() {}
 
     static Val operate(Call call, Method method) {
-        if (method.getDeclaringClass() == Stack.class) {
-            throw new Unreadable(call.name() + " of a Stack; use an ArrayDeque", call.name());
-        }
+
         Val self = call.argument(0);
         boolean takesIndex = method.getParameterCount() > 0 && method.getParameterTypes()[0] == int.class;
         return switch (call.name() + "/" + method.getParameterCount()) {
@@ -238,8 +235,12 @@ final class Lists {
                 "the range is within bounds where subList(…) is called");
         Set<Object> marks = Store.ownership(call).marksOfSublist(call, self);
         if (Store.read(call, self) instanceof Val.Sequence) {
-            return new Val.Sequence(Sequences.slice(
-                    call, Sources.runs(call, self), index -> Terms.and(Terms.le(from, index), Terms.lt(index, to))), marks);
+            return new Val.Sequence(
+                    Sequences.slice(
+                            call,
+                            Sources.runs(call, self),
+                            index -> Terms.and(Terms.le(from, index), Terms.lt(index, to))),
+                    marks);
         }
         Datum.Keyed part = reindexed(Store.shallow(call, self), Terms.sub(to, from), index -> Terms.add(index, from));
         return Store.immutable(part.from(part.origin().sharedWith(marks)));
@@ -270,7 +271,8 @@ final class Lists {
         if (!(value instanceof Val.Sequence sequence)) {
             return value;
         }
-        Datum.Keyed list = Keys.empty(List.class).from(Datum.Origin.of(List.class).sharedWith(sequence.sharers()));
+        Datum.Keyed list =
+                Keys.empty(List.class).from(Datum.Origin.of(List.class).sharedWith(sequence.sharers()));
         for (Run each : Sources.runs(call, value)) {
             if (each.element() instanceof Val.Poison) {
                 return each.element();

@@ -195,7 +195,10 @@ final class Maps {
                 && Keys.pattern(held, key) instanceof Datum.Choice) {
             throw new Unreadable(
                     Describe.kind(key) + " is used as a key beside " + Describe.kind(held)
-                            + ", which a sorted set or map cannot compare; test its type first", call.name()); } }
+                            + ", which a sorted set or map cannot compare; test its type first",
+                    call.name());
+        }
+    }
 
     /** Checks the elements for which the JDK may search a collection or the keys of a map. */
     static void requireKeys(Call call, Val searched, Val elements) {
@@ -205,8 +208,14 @@ final class Maps {
         Val content = Store.read(call, owner);
         Sequences.flatMap(call, Sources.runs(call, elements), (inner, element) -> {
             if (present(inner, element) instanceof Val.Data key) {
-                requireKey(inner, content instanceof Val.Data data && data.datum() instanceof Datum.Keyed in
-                        && !in.origin().isIndexed() ? in : Keys.empty(Set.class), key.datum());
+                requireKey(
+                        inner,
+                        content instanceof Val.Data data
+                                        && data.datum() instanceof Datum.Keyed in
+                                        && !in.origin().isIndexed()
+                                ? in
+                                : Keys.empty(Set.class),
+                        key.datum());
             }
             return List.of();
         });

@@ -116,15 +116,15 @@ public final class Ownership {
                     || (Helpers.isOne(cell) && lent.contains(new Part(cell, false)))
                     || roots.stream().anyMatch(held::overlaps);
             if (isAliased) {
- shared.add(new Part(held.place, false));
- sublists.mayShare(held.place, held.cell.type());
+                shared.add(new Part(held.place, false));
+                sublists.mayShare(held.place, held.cell.type());
             }
             if (isAliased || loans.contains(loan(cell, true))) {
                 shared.add(new Part(held.place, true));
             }
         }
         sublists.requireAlone(call.machine().refusals);
- changed.forEach((part, site) -> {
+        changed.forEach((part, site) -> {
             if (shared.contains(part) && refused.add(((List<?>) part.owner).get(0))) {
                 call.machine()
                         .refusals
@@ -164,7 +164,7 @@ public final class Ownership {
                 : value instanceof Val.Clash ? value : Lists.asData(call, Store.read(call, value));
         if (content instanceof Val.Data data) {
             collect(data.datum(), new Part(place, false), true, loans);
- sublists.holds(place, data.datum());
+            sublists.holds(place, data.datum());
         }
         return content;
     }

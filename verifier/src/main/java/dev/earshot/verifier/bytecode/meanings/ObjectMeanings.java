@@ -1,12 +1,10 @@
 package dev.earshot.verifier.bytecode.meanings;
 
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Switches;
-import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
@@ -30,16 +28,11 @@ final class ObjectMeanings {
         table.add(objects, "requireNonNull(Object)", call -> call.nonNull(0));
         table.add(objects, "requireNonNull(Object, String)", call -> call.nonNull(0));
         table.add(Enum.class, "ordinal()", call -> Switches.ordinal((Datum.Atom) call.datum(0)));
-        table.add(Class.class, "isInstance(Object)", call -> Val.bool(Casts.isInstance(call.machine(), call.argument(1), named(call))));
+        table.add(
+                Class.class,
+                "isInstance(Object)",
+                call -> Val.bool(Casts.isInstance(call.machine(), call.argument(1), named(call))));
         table.add(Class.class, "cast(Object)", call -> Casts.cast(call, call.argument(1), named(call)));
-        for (String method : new String[] {"hashCode", "toString", "getClass"}) {
-            table.add(Object.class, method + "()", call -> {
-                throw new Unreadable(
-                        call.name() + "() of " + Describe.kind(call.argument(0))
-                                + "; a round depends on what values are equal or smaller, not on their text or hash",
-                        call.name());
-            });
-        }
     }
 
     /** Only a constant can be the receiver, since the state holds no class. */

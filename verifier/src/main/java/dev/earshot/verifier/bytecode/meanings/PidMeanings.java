@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode.meanings;
 
 import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
-import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
@@ -27,10 +26,7 @@ final class PidMeanings {
     private PidMeanings() {}
 
     static void tell(Meaning.Table table) {
-        table.add(Pid.class, "toString()", PidMeanings::refuse);
-        table.add(Pid.class, "hashCode()", call -> {
-            throw Suggestions.unknown(Pid.class, call.name());
-        });
+
         table.add(Pid.class, "index()", call -> Val.integer(Terms.apply(Function.POSITION, call.term(0, Sort.PID))));
         table.add(Pid.class, "of(int)", PidMeanings::numbered);
         Class<?> set = PidSet.class;
@@ -95,10 +91,6 @@ final class PidMeanings {
             call.requireModelled(Terms.lt(index, Terms.n()), "the index of Pid.of is below n");
         }
         return Val.of(Terms.apply(Function.IN_TURN, index), Pid.class);
-    }
-
-    private static Val refuse(Call call) {
-        throw Suggestions.unknown(Pid.class, call.name());
     }
 
     private static Datum.Members members(Call call, int index) {

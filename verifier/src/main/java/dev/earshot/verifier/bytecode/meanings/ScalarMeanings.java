@@ -15,10 +15,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -27,15 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** The rarer methods of numbers, options and strings. Most are read from {@link ScalarModel}. */
 @NullMarked
 final class ScalarMeanings {
-    private static final Set<Class<?>> MODELLED = Set.of(
-            Optional.class,
-            OptionalInt.class,
-            OptionalLong.class,
-            Objects.class,
-            Math.class,
-            Integer.class,
-            Long.class,
-            Boolean.class);
 
     private ScalarMeanings() {}
 
@@ -69,7 +57,7 @@ final class ScalarMeanings {
             case "String.hashCode" -> call -> ofText(call, String::hashCode);
             case "String.length" -> call -> ofText(call, String::length);
             case "String.isEmpty" -> call -> ofText(call, text -> text.isEmpty() ? 1 : 0);
-            default -> MODELLED.contains(owner) ? modelled(method) : null;
+            default -> modelled(method);
         };
     }
 

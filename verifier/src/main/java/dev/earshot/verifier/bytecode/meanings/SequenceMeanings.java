@@ -67,7 +67,8 @@ final class SequenceMeanings {
         Part whole = call.machine().model.part(view);
         if (!whole.isSequence()) {
             throw new Unreadable(
-                    call.name() + "() of " + whole.type().getSimpleName() + ", which has no parts; use it on a Sequence",
+                    call.name() + "() of " + whole.type().getSimpleName()
+                            + ", which has no parts; use it on a Sequence",
                     call.name());
         }
         return whole;

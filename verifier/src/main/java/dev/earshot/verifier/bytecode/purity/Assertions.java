@@ -27,9 +27,7 @@ public final class Assertions {
         }
         AbstractInsnNode next = call;
         for (int opcode : KEEPING) {
-            do {
-                next = next.getNext();
-            } while (next != null && next.getOpcode() < 0);
+            next = References.after(next);
             if (next == null || next.getOpcode() != opcode) {
                 return false;
             }

@@ -6,16 +6,10 @@ import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.Collections;
-import java.util.EnumSet;
-import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
@@ -42,8 +36,8 @@ final class ConstantRules {
      * Refuses objects that may have been made elsewhere and change when they are used: which use is the first is open.
      */
     static void requireUnchanging(Type type, @Nullable String where) {
-        if (where != null && (type.getSort() == Type.ARRAY || SideEffectFree.isChanging(type))) {
-            throw changing("the " + Purity.text(type) + " of " + where + ", which is shared or changes,");
+        if (where != null && (type.getSort() == Type.ARRAY || Receivers.isChanging(type))) {
+            throw changing("the " + ClassFiles.simpleName(type) + " of " + where + ", which is shared or changes,");
         }
     }
 
@@ -54,75 +48,14 @@ final class ConstantRules {
                 && call.name.equals("clone");
     }
 
-    static boolean isOfProcess(ClassFiles.Code code) {
-        return code.method().name.equals("<init>")
-                && (RoundProcess.class.isAssignableFrom(code.owner()) || isHelperOfProcess(code.owner()));
-    }
-
-    private static boolean isHelperOfProcess(Class<?> type) {
+    /** Whether it is the class of a process, or a helper class in one. */
+    static boolean isOfProcess(Class<?> type) {
         Class<?> outer = type.getEnclosingClass();
-        return outer != null
-                && RoundProcess.class.isAssignableFrom(outer)
-                && ClassFiles.isHelper(type)
-                && !Specification.class.isAssignableFrom(type);
-    }
-
-    /**
-     * Whether the call makes a collection that goes straight into a field. No constant can depend on the order of a set or
-     * map then, since such fields may not be read. Only the process and its helpers may get a mutable one, which is empty
-     * or a copy of listed elements. An empty immutable one has no order, and may go anywhere.
-     */
-    static boolean initialisesField(Class<?> owner, MethodInsnNode call, ClassFiles.Code code) {
-        AbstractInsnNode next = following(call);
-        boolean isEmpty =
-                (owner == Set.class || owner == Map.class) && call.name.equals("of") && call.desc.startsWith("()");
-        if (isEmpty || (isOfProcess(code) && (copiesListed(call) || copiesListed(next)))) {
-            return true;
-        }
-        if (!(next instanceof FieldInsnNode field)
-                || (next.getOpcode() != Opcodes.PUTFIELD && next.getOpcode() != Opcodes.PUTSTATIC)) {
-            return false;
-        }
-        if (owner == Set.class || owner == Map.class || owner == Collections.class) {
-            return Set.of("of", "emptySet", "emptyMap").contains(call.name)
-                    && field.desc.equals(Type.getReturnType(call.desc).getDescriptor());
-        }
-        return isOfProcess(code)
-                && (owner == EnumSet.class
-                        ? call.name.equals("noneOf")
-                        : ClassFiles.isCollection(owner)
-                                && call.name.equals("<init>")
-                                && Set.of("()V", "(I)V", "(Ljava/lang/Class;)V").contains(call.desc));
-    }
-
-    /** Whether it is the constructor in {@code field = new HashSet<>(Set.of(…))} or its like, and keeps no order of a hash table. */
-    private static boolean copiesListed(@Nullable AbstractInsnNode instruction) {
-        if (!(instruction instanceof MethodInsnNode copy
-                && copy.name.equals("<init>")
-                && copy.getPrevious() instanceof MethodInsnNode listed
-                && following(copy) instanceof FieldInsnNode field
-                && field.getOpcode() == Opcodes.PUTFIELD)) {
-            return false;
-        }
-        String factory = listed.owner + "." + listed.name;
-        boolean isList = Set.of("java/util/List.of", "java/util/Arrays.asList", "java/util/Collections.nCopies")
-                .contains(factory);
-        return switch (copy.owner) {
-            case "java/util/ArrayList" -> isList;
-            case "java/util/HashSet", "java/util/TreeSet" ->
-                field.desc.equals("Ljava/util/Set;") && (isList || factory.equals("java/util/Set.of"));
-            case "java/util/HashMap", "java/util/TreeMap" ->
-                field.desc.equals("Ljava/util/Map;") && factory.equals("java/util/Map.of");
-            default -> false;
-        };
-    }
-
-    private static @Nullable AbstractInsnNode following(AbstractInsnNode instruction) {
-        AbstractInsnNode next = instruction.getNext();
-        while (next != null && next.getOpcode() < 0) {
-            next = next.getNext();
-        }
-        return next;
+        return RoundProcess.class.isAssignableFrom(type)
+                || (outer != null
+                        && RoundProcess.class.isAssignableFrom(outer)
+                        && ClassFiles.isHelper(type)
+                        && !Specification.class.isAssignableFrom(type));
     }
 
     static boolean isOfEnum(ClassFiles.Code code) {
@@ -143,11 +76,8 @@ final class ConstantRules {
                 declaring.isAssignableFrom(code.owner()) && code.method().name.equals("<init>");
         boolean ofProcess = RoundProcess.class.isAssignableFrom(declaring);
         boolean isFinal = Modifier.isFinal(field.getModifiers());
-        boolean isUnordered = field.getType() == Set.class || field.getType() == Map.class;
-        if (isUnordered && (opcode == Opcodes.GETSTATIC || opcode == Opcodes.GETFIELD)) {
-            return false;
-        }
-        boolean changing = field.getType().isArray() || SideEffectFree.isChanging(Type.getType(field.getType()));
+
+        boolean changing = field.getType().isArray() || Receivers.isChanging(Type.getType(field.getType()));
         return switch (opcode) {
             case Opcodes.GETSTATIC ->
                 isFinal

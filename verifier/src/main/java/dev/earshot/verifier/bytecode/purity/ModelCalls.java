@@ -11,9 +11,6 @@ import dev.earshot.specs.LocalClaim;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.PairClaim;
-import dev.earshot.specs.Pid;
-import dev.earshot.specs.PidMap;
-import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Joint;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundPredicate;
@@ -30,8 +27,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What the methods of the model may do where a constant is computed. Their code is not inspected, so a class that is not
- * listed here is refused.
+ * What the methods of the model may do where a constant is computed. Their code is not inspected, so a method that has no
+ * row in the {@link Library} is refused unless its class is listed here.
  */
 @NullMarked
 final class ModelCalls {
@@ -54,8 +51,7 @@ final class ModelCalls {
     private static final Set<Class<?>> OF_ENGINES = Set.of(Global.class, Mailbox.class, Outbox.class);
 
     /** With their nested classes, these compute on their arguments alone. */
-    private static final Set<Class<?>> COMPUTING =
-            Set.of(Pid.class, PidSet.class, PidMap.class, HeardOfSets.class, RoundProcess.class, Round.class);
+    private static final Set<Class<?>> COMPUTING = Set.of(HeardOfSets.class, RoundProcess.class, Round.class);
 
     private ModelCalls() {}
 
@@ -68,12 +64,11 @@ final class ModelCalls {
     static boolean isSame(Method method) {
         Class<?> owner = method.getDeclaringClass();
         if (method.getName().equals("hashCode") || method.getName().equals("toString")) {
-            // the others ask their elements, which may be enums or lambdas
-            return owner == Pid.class || owner == PidSet.class;
+            // they may ask an enum or a lambda
+            return false;
         }
         // an author's subtype of a function is inspected like any other
-        return OF_ENGINES.contains(owner)
-                || (owner == Joint.class && method.getName().equals("join"))
+        return (owner == Joint.class && method.getName().equals("join"))
                 || FUNCTIONS.contains(owner)
                 || (!List.of(method.getParameterTypes()).contains(Global.class)
                         && (isDeclaring(owner) || COMPUTING.contains(owner.getNestHost())));

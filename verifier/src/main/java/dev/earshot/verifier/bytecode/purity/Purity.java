@@ -8,15 +8,22 @@ import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.Library;
+import dev.earshot.verifier.bytecode.library.Row;
+import dev.earshot.verifier.bytecode.library.Trait;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -42,11 +49,17 @@ public final class Purity {
     private final Refusals refusals;
     private final Predicate<Field> isState;
     private final Class<?> process;
-    private final Class<?> root;
+
     private final String what;
     private final Receivers receivers;
     private final Set<Object> seen = new HashSet<>();
     private final Deque<ClassFiles.Code> open = new ArrayDeque<>();
+    private final KnownClasses known;
+    /** The refusals of the calls that are harmless only if the class of every object is known. */
+    private final List<Runnable> dispatched = new ArrayList<>();
+
+    private boolean compares;
+    private Site site;
 
     private Purity(
             ClassFiles files,
@@ -59,9 +72,10 @@ public final class Purity {
         this.refusals = refusals;
         this.isState = isState;
         this.process = process;
-        this.root = root;
+
         this.what = what;
         this.receivers = new Receivers(files, process, root);
+        this.known = new KnownClasses(receivers, process, root);
     }
 
     /**
@@ -87,7 +101,18 @@ public final class Purity {
         purity.open(files.code(files.selected(type, name, descriptor)));
         while (!purity.open.isEmpty()) {
             purity.look(purity.open.remove());
+            if (purity.compares && purity.open.isEmpty()) {
+                purity.known.classes.forEach(purity::compared);
+            }
         }
+        if (purity.known.isIncomplete) {
+            purity.dispatched.forEach(Runnable::run);
+        }
+    }
+
+    private void compared(Class<?> type) {
+        Receivers.calledBack(files, type, true).forEach(method -> open(files.code(method)));
+        Receivers.keyMethods(files, type).forEach(this::open);
     }
 
     private void open(ClassFiles.Code code) {
@@ -99,6 +124,7 @@ public final class Purity {
     /** Looks at what the JDK and the model may call on an object of the class. */
     private void meets(Class<?> type) {
         if (seen.add(type)) {
+            known.classes.add(type);
             Receivers.calledBack(files, type, false).forEach(method -> open(files.code(method)));
         }
     }
@@ -109,10 +135,11 @@ public final class Purity {
             if (instruction instanceof LineNumberNode number) {
                 line = number.line;
             }
+            site = new Site(null, code, line);
             try {
                 look(code, instruction);
             } catch (Unreadable problem) {
-                refusals.add(new Site(null, code, line), problem);
+                refusals.add(site, problem);
             }
         }
     }
@@ -157,16 +184,29 @@ public final class Purity {
                 || isOfProcess
                 || field.isSynthetic()
                 || ClassFiles.isOfJdk(field.getDeclaringClass());
-        if (!writes && !isKnown) {
+        // the type of any other field is part of the type that leads to its object
+        boolean isRoot = Modifier.isStatic(modifiers)
+                || Enum.class.isAssignableFrom(owner)
+                || Receivers.isProcessOrRound(field.getDeclaringClass());
+        if (!writes && !isKnown && (isRoot || !isCollection(field.getType()))) {
             requireData(Type.getType(instruction.desc), code, "the object in field " + field.getName());
         }
+        if (!writes && isRoot && !ClassFiles.isOfJdk(field.getDeclaringClass())) {
+            known.add(field.getGenericType(), isState.test(field));
+        }
+    }
+
+    private static boolean isCollection(Class<?> type) {
+        return ClassFiles.isOfJdk(type)
+                && Stream.of(Collection.class, Map.class, Map.Entry.class)
+                        .anyMatch(each -> each.isAssignableFrom(type));
     }
 
     /** Looks at an object that is found out to be of a type: one that is made here, data, or a process or round. */
     private void cast(Type type, ClassFiles.Code code) {
         requireUnchanging(type, "a cast");
         Class<?> of = type.getSort() == Type.OBJECT ? ClassFiles.load(type.getInternalName(), code.owner()) : null;
-        if (of == null || of.isInterface()) {
+        if (of == null || (of.isInterface() && !isCollection(of))) {
             requireData(type, code, "an object");
         } else {
             receivers.classes(of).forEach(this::meets);
@@ -175,31 +215,29 @@ public final class Purity {
 
     /** Refuses what may have been made elsewhere and changes when it is used. */
     private void requireUnchanging(Type type, String where) {
-        if (SideEffectFree.isChanging(type)) {
-            throw new Unreadable(what + " uses the " + text(type) + " of " + where
+        if (Receivers.isChanging(type)) {
+            throw new Unreadable(what + " uses the " + ClassFiles.simpleName(type) + " of " + where
                     + ", and others see that it changes; make one where it is used");
         }
     }
 
     /** Refuses an object of a type that leaves open what code it runs. */
     private void requireData(Type type, ClassFiles.Code code, String object) {
-        if (SideEffectFree.isClosed(type)) {
+        if (isClosed(type)) {
             return;
         }
         Class<?> of = type.getSort() == Type.OBJECT ? ClassFiles.load(type.getInternalName(), code.owner()) : null;
         if (of == null || !receivers.isData(of)) {
-            throw new Unreadable(what + " uses " + object + " of type " + text(type)
+            throw new Unreadable(what + " uses " + object + " of type " + ClassFiles.simpleName(type)
                     + ", of which it is not known what code it runs; use the state and what was received, or write a method"
                     + " instead");
         }
         receivers.classes(of).forEach(this::meets);
     }
 
-    /** The name of the type without its package. */
-    static String text(Type type) {
-        return type.getClassName()
-                .substring(type.getClassName().lastIndexOf('.') + 1)
-                .replace('$', '.');
+    /** Whether what is of the type runs no code of others, and stays as it is, since no array is written. */
+    private static boolean isClosed(Type type) {
+        return Library.isValue(type) || type.getDescriptor().matches("\\[.|Ldev/earshot/specs/Pid(Set)?;");
     }
 
     private void look(ClassFiles.Code code, InvokeDynamicInsnNode call) {
@@ -216,8 +254,10 @@ public final class Purity {
             }
         } else if (bootstrap.equals("java/lang/runtime/ObjectMethods")) {
             for (Object argument : call.bsmArgs) {
-                if (argument instanceof Handle component) {
+                if (argument instanceof Handle component && call.name.equals("toString")) {
                     requireClosed(Type.getType(component.getDesc()), call.name + " is asked of");
+                } else if (argument instanceof Handle component && !isClosed(Type.getType(component.getDesc()))) {
+                    requireHarmless(Object.class, "equals", "(Ljava/lang/Object;)Z", Opcodes.INVOKEVIRTUAL);
                 }
             }
         } else if (!bootstrap.equals("java/lang/runtime/SwitchBootstraps")) {
@@ -227,8 +267,8 @@ public final class Purity {
     }
 
     private void requireClosed(Type type, String use) {
-        if (!SideEffectFree.isClosed(type)) {
-            throw new Unreadable(what + ": " + use + " an object of type " + text(type)
+        if (!isClosed(type)) {
+            throw new Unreadable(what + ": " + use + " an object of type " + ClassFiles.simpleName(type)
                     + ", which may run any code; use numbers, truth values and texts");
         }
     }
@@ -247,7 +287,7 @@ public final class Purity {
         }
         Class<?> owner = ClassFiles.load(internalOwner, from.owner());
         if (ClassFiles.isOfJdk(owner) || ClassFiles.isOfModel(owner)) {
-            requireHarmless(owner, name, descriptor);
+            requireHarmless(owner, name, descriptor, opcode);
         } else if (name.equals("<init>")) {
             meets(owner);
             open(files.constructor(owner, descriptor));
@@ -274,22 +314,41 @@ public final class Purity {
     private void runs(Method method) {
         Class<?> owner = method.getDeclaringClass();
         if (ClassFiles.isOfJdk(owner) || ClassFiles.isOfModel(owner)) {
-            requireHarmless(owner, method.getName(), Type.getMethodDescriptor(method));
+            requireHarmless(owner, method.getName(), Type.getMethodDescriptor(method), Opcodes.INVOKESPECIAL);
         } else {
             open(files.code(method));
         }
     }
 
-    private void requireHarmless(Class<?> owner, String name, String descriptor) {
+    private void requireHarmless(Class<?> owner, String name, String descriptor, int opcode) {
         if ((owner == RoundProcess.class && name.equals("coin"))
                 || (owner == Mailbox.class && name.equals("commonCoin"))) {
             throw new Unreadable(what + " tosses a coin" + RULE + ": toss it in update and keep the outcome", name);
         }
-        if (!SideEffectFree.isCall(owner, name, descriptor)) {
-            throw new Unreadable(
-                    what + " calls " + owner.getSimpleName() + "." + name
-                            + ", which is not known to change nothing; look at the state and at what was received only",
-                    name);
+        Unreadable unknown = new Unreadable(
+                what + " calls " + owner.getSimpleName() + "." + name
+                        + ", which is not known to change nothing; look at the state and at what was received only",
+                name);
+        if (ClassFiles.isOfModel(owner)
+                && owner.isAnnotationPresent(FunctionalInterface.class)
+                && (name.matches("negate|and|or")
+                        || Modifier.isAbstract(
+                                files.method(owner, name, descriptor).getModifiers()))) {
+            // a function of the model is a lambda that is inspected where it is made
+            return;
+        }
+        Row row = Library.row(owner, name, descriptor, opcode == Opcodes.INVOKESTATIC)
+                .filter(it -> Library.covers(owner) && !it.is(Trait.CHANGES) && !it.is(Trait.OPEN))
+                .orElseThrow(() -> unknown);
+        compares |= row.is(Trait.COMPARES);
+        boolean isVirtual = (opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE)
+                && !Modifier.isFinal(owner.getModifiers()
+                        | files.method(owner, name, descriptor).getModifiers());
+        if (row.is(Trait.COMPARES)
+                || isVirtual
+                || descriptor.matches(".*java/util/(Collection|Set|Map|List);.*\\).*")) {
+            Site at = site;
+            dispatched.add(() -> refusals.add(at, unknown));
         }
     }
 }

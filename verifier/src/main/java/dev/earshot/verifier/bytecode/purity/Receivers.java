@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.purity;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.library.Library;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -10,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.objectweb.asm.Type;
 
 /** The possible classes of an object, as far as its type tells, and the methods that other code may call on it. */
 final class Receivers {
@@ -70,7 +72,12 @@ final class Receivers {
         return Modifier.isFinal(type.getModifiers());
     }
 
-    private static boolean isProcessOrRound(Class<?> type) {
+    /** Whether objects of the type change when they are used, so that one that was made elsewhere must not be. */
+    static boolean isChanging(Type type) {
+        return type.getClassName().matches("java.lang.StringBuilder|java.util.(Iterator|Spliterator|stream.*Stream)");
+    }
+
+    static boolean isProcessOrRound(Class<?> type) {
         return RoundProcess.class.isAssignableFrom(type) || Round.class.isAssignableFrom(type);
     }
 
@@ -82,7 +89,7 @@ final class Receivers {
      */
     static List<Method> calledBack(ClassFiles files, Class<?> type, boolean compared) {
         List<Method> methods = new ArrayList<>();
-        for (Class<?> above : above(type)) {
+        for (Class<?> above : ClassFiles.above(type)) {
             boolean isOfOthers = ClassFiles.isOfJdk(above) || ClassFiles.isOfModel(above);
             if (isOfOthers && !isProcessOrRound(above) && !Modifier.isAbstract(type.getModifiers())) {
                 for (Method named : above.getDeclaredMethods()) {
@@ -100,6 +107,16 @@ final class Receivers {
         return methods;
     }
 
+    /** The {@code equals} and {@code hashCode} that objects of the class have in the code of an author. */
+    static List<ClassFiles.Code> keyMethods(ClassFiles files, Class<?> type) {
+        return Stream.of(
+                        files.selected(type, "equals", "(Ljava/lang/Object;)Z"),
+                        files.selected(type, "hashCode", "()I"))
+                .filter(method -> !Library.covers(method.getDeclaringClass()))
+                .map(files::code)
+                .toList();
+    }
+
     private static boolean isInherited(Method method) {
         int modifiers = method.getModifiers();
         return !Modifier.isStatic(modifiers) && !Modifier.isPrivate(modifiers) && !Modifier.isFinal(modifiers);
@@ -110,17 +127,5 @@ final class Receivers {
                 || above == Comparable.class
                 || TELLING.contains(named.getName())
                 || named.getName().equals("equals");
-    }
-
-    /** The class and all classes and interfaces that it extends or implements. */
-    static Set<Class<?>> above(Class<?> type) {
-        Set<Class<?>> found = new LinkedHashSet<>();
-        for (Class<?> c = type; c != null; c = c.getSuperclass()) {
-            found.add(c);
-            for (Class<?> parent : c.getInterfaces()) {
-                found.addAll(above(parent));
-            }
-        }
-        return found;
     }
 }

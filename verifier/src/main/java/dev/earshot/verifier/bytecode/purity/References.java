@@ -61,28 +61,33 @@ final class References {
         return before;
     }
 
-    private boolean isOwn(AbstractInsnNode pushes) {
-        if (pushes instanceof VarInsnNode load) {
-            boolean isThis = load.var == 0 && (code.method().access & Opcodes.ACC_STATIC) == 0;
-            return load.getOpcode() == Opcodes.ALOAD && isThis && isOwn(Type.getType(code.owner()));
-        }
-        if (pushes instanceof FieldInsnNode field) {
-            return isOwn(Type.getType(field.desc));
-        }
-        if (pushes instanceof MethodInsnNode call) {
-            return isOwn(Type.getReturnType(call.desc));
-        }
-        return pushes instanceof TypeInsnNode cast
-                        && cast.getOpcode() == Opcodes.CHECKCAST
-                        && isOwn(Type.getObjectType(cast.desc))
-                || pushes != null && pushes.getOpcode() == Opcodes.ACONST_NULL;
+    /** The instruction that follows in the code; null if there is none. */
+    static AbstractInsnNode after(AbstractInsnNode instruction) {
+        AbstractInsnNode next = instruction.getNext();
+        return next == null || next.getOpcode() >= 0 ? next : after(next);
     }
 
-    private boolean isOwn(Type type) {
-        if (type.getSort() != Type.OBJECT) {
-            return false;
+    /** The declared class of what the instruction leaves on the stack; {@code Object} if it does not tell. */
+    Class<?> pushed(AbstractInsnNode pushes) {
+        Type type = Type.getType(Object.class);
+        if (pushes instanceof VarInsnNode load) {
+            boolean isThis = load.var == 0 && (code.method().access & Opcodes.ACC_STATIC) == 0;
+            type = load.getOpcode() == Opcodes.ALOAD && isThis ? Type.getType(code.owner()) : type;
+        } else if (pushes instanceof FieldInsnNode field
+                && (field.getOpcode() == Opcodes.GETFIELD || field.getOpcode() == Opcodes.GETSTATIC)) {
+            type = Type.getType(field.desc);
+        } else if (pushes instanceof MethodInsnNode call) {
+            type = call.name.equals("<init>") ? Type.getObjectType(call.owner) : Type.getReturnType(call.desc);
+        } else if (pushes instanceof TypeInsnNode cast && cast.getOpcode() == Opcodes.CHECKCAST) {
+            type = Type.getObjectType(cast.desc);
         }
-        Class<?> of = ClassFiles.load(type.getInternalName(), code.owner());
-        return of.isEnum() || !of.isInterface() && !ClassFiles.isOfJdk(of);
+        return type.getSort() == Type.OBJECT ? ClassFiles.load(type.getInternalName(), code.owner()) : Object.class;
+    }
+
+    private boolean isOwn(AbstractInsnNode pushes) {
+        Class<?> of = pushed(pushes);
+        return of.isEnum()
+                || (!of.isInterface() && !ClassFiles.isOfJdk(of))
+                || (pushes != null && pushes.getOpcode() == Opcodes.ACONST_NULL);
     }
 }

@@ -9,9 +9,13 @@ import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.Library;
+import dev.earshot.verifier.bytecode.library.Row;
+import dev.earshot.verifier.bytecode.library.Trait;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.math.BigInteger;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -59,6 +63,8 @@ public final class Reproducible {
     private final List<Dispatched> dispatched = new ArrayList<>();
     private final Initialisers initialisers = new Initialisers();
     private final StoredLambdas lambdas = new StoredLambdas();
+    private final HashTables tables = new HashTables();
+    private final StaticFields statics = new StaticFields();
     /** What is being looked at; null at first. */
     private ClassFiles.Code current;
 
@@ -109,7 +115,7 @@ public final class Reproducible {
     /** Looks at the static initialisers that a use of the class may run: its own, and those of what it is made from. */
     private void initialised(Class<?> type, Site caller) {
         Optional<ClassFiles.Code> own = isRead(type) ? files.initialiser(type) : Optional.empty();
-        for (Class<?> above : Receivers.above(type)) {
+        for (Class<?> above : ClassFiles.above(type)) {
             Optional<ClassFiles.Code> code = isRead(above) ? files.initialiser(above) : Optional.empty();
             code.ifPresent(initialiser -> add(initialiser, caller));
             code.filter(initialiser -> above != type)
@@ -130,6 +136,7 @@ public final class Reproducible {
     }
 
     private void finish() {
+        boolean hasNewCode = !open.isEmpty();
         while (!open.isEmpty()) {
             Task task = open.remove();
             current = task.code();
@@ -154,6 +161,12 @@ public final class Reproducible {
                     new Site(null, code, Lines.first(code.method())),
                     changing(
                             "a field of a class that uses another one, which uses the first, before both are initialised,"));
+        }
+        if (hasNewCode) {
+            tables.requireHarmless(files, made.keySet(), refusals);
+        }
+        if (hasNewCode && refusals.mark() == 0) {
+            statics.requireUnchanging(refusals);
         }
     }
 
@@ -187,7 +200,9 @@ public final class Reproducible {
                 || opcode == Opcodes.AALOAD) {
             if (!code.method().name.equals("<clinit>")
                     && !ConstantRules.isOfEnum(code)
-                    && !(opcode != Opcodes.AALOAD && ConstantRules.isOfProcess(code))) {
+                    && !(opcode != Opcodes.AALOAD
+                            && code.method().name.equals("<init>")
+                            && ConstantRules.isOfProcess(code.owner()))) {
                 throw changing("an array that is " + (opcode == Opcodes.AALOAD ? "read" : "written"), "[");
             }
         } else if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
@@ -224,18 +239,26 @@ public final class Reproducible {
                 throw changing("a call of a claim or condition", call.name);
             }
             requireLiteral(owner, call.name);
-            if (Assertions.isQuestion(call, code) || ConstantRules.initialisesField(owner, call, code)) {
+            if (Assertions.isQuestion(call, code) || (owner.isArray() && call.name.equals("clone"))) {
                 return;
             }
-            if (ClassFiles.isOfJdk(owner) && !Deterministic.isSame(owner, call.name, call.desc)) {
-                throw changing(owner.getSimpleName() + "." + call.name, call.name);
+            if (ClassFiles.isOfJdk(owner)) {
+                Row row = requireSame(
+                        owner,
+                        call.name,
+                        Library.row(owner, call.name, call.desc, call.getOpcode() == Opcodes.INVOKESTATIC));
+                if (Library.isCollection(owner) && owner.isAssignableFrom(code.owner())) {
+                    throw changing("a subclass of " + owner.getSimpleName());
+                }
+                tables.called(row, owner, call, site);
+                statics.called(row);
             }
             if (ClassFiles.isOfModel(owner)) {
                 ofModel(owner, call, code, site);
             }
             boolean isDispatched =
                     call.getOpcode() == Opcodes.INVOKEINTERFACE || call.getOpcode() == Opcodes.INVOKEVIRTUAL;
-            if (isDispatched && !owner.isArray()) {
+            if (isDispatched) {
                 dispatched.add(new Dispatched(files.method(owner, call.name, call.desc), code, site));
             }
             return;
@@ -257,6 +280,11 @@ public final class Reproducible {
         }
     }
 
+    private static Row requireSame(Class<?> owner, String name, Optional<Row> row) {
+        return row.filter(it -> !it.is(Trait.VARIES))
+                .orElseThrow(() -> changing(owner.getSimpleName() + "." + name, name));
+    }
+
     private void ofModel(Class<?> owner, MethodInsnNode call, ClassFiles.Code code, Site site) {
         if (call.name.equals("<init>")) {
             if (!ModelCalls.isConstructible(owner)) {
@@ -271,7 +299,7 @@ public final class Reproducible {
 
     /** Names are asked for only where all classes are literals, which the virtual machine does not make. */
     private void requireLiteral(Class<?> owner, String method) {
-        asksForNames |= Deterministic.isName(owner, method);
+        asksForNames |= owner == Class.class && method.endsWith("Name");
         asksForClasses |= owner == Object.class && method.equals("getClass");
         if (asksForNames && asksForClasses) {
             throw changing("getClass() beside the name of a class", "getClass", method);
@@ -285,10 +313,8 @@ public final class Reproducible {
             throw changing("the native method " + method.getName(), method.getName());
         } else if (isRead(owner) && !Modifier.isAbstract(method.getModifiers())) {
             add(files.code(method), site);
-        } else if (ClassFiles.isOfModel(owner) && !ModelCalls.isSame(method)
-                || ClassFiles.isOfJdk(owner)
-                        && !Deterministic.isSame(owner, method.getName(), Type.getMethodDescriptor(method))) {
-            throw changing(owner.getSimpleName() + "." + method.getName(), method.getName());
+        } else if (!isRead(owner) && !(ClassFiles.isOfModel(owner) && ModelCalls.isSame(method))) {
+            requireSame(owner, method.getName(), Library.row(method).filter(row -> Library.covers(owner)));
         }
     }
 
@@ -367,7 +393,7 @@ public final class Reproducible {
                     String descriptor =
                             "()" + Type.getReturnType(instruction.desc).getDescriptor();
                     runs(files.selected(of, instruction.name, descriptor), site);
-                } else if (type.getSort() == Type.ARRAY || of != null && !ValueMethods.isOf(of)) {
+                } else if (!Library.isValue(type)) {
                     throw changing(instruction.name + " of a record with a component of type " + type.getClassName());
                 }
             }
@@ -379,7 +405,8 @@ public final class Reproducible {
         Field field = files.field(owner, instruction.name, instruction.desc);
         Class<?> declaring = field.getDeclaringClass();
         if (!isRead(declaring)) {
-            if (ClassFiles.isOfJdk(declaring) && !Deterministic.isConstant(declaring, field.getName())) {
+            // numbers and strings stand in the code that uses them
+            if (ClassFiles.isOfJdk(declaring) && declaring != BigInteger.class && field.getType() != Boolean.class) {
                 throw changing(declaring.getSimpleName() + "." + field.getName(), field.getName());
             }
             return;
@@ -391,6 +418,11 @@ public final class Reproducible {
         }
         if (instruction.getOpcode() == Opcodes.GETSTATIC) {
             initialised(declaring, site);
+        }
+        if (instruction.getOpcode() == Opcodes.PUTSTATIC) {
+            statics.written(field, site);
+        } else if (instruction.getOpcode() != Opcodes.PUTFIELD) {
+            tables.read(instruction, site);
         }
     }
 }

@@ -55,7 +55,8 @@ public final class Conditionals {
             return joined == null ? clash(a, b) : new Val.Data(joined);
         }
         if (a instanceof Val.Sequence left && b instanceof Val.Sequence right) {
-            return new Val.Sequence(Run.join(condition, left.runs(), right.runs()), left.sharers()).sharedWith(right.sharers());
+            return new Val.Sequence(Run.join(condition, left.runs(), right.runs()), left.sharers())
+                    .sharedWith(right.sharers());
         }
         if (a.isReference() || b.isReference() || a instanceof Val.Sequence || b instanceof Val.Sequence) {
             Val nothing = new Val.Data(Keys.NOTHING);

@@ -47,9 +47,10 @@ public final class Keys {
     public static void requireSortable(Datum key, String token) {
         if (key instanceof Datum.Atom atom ? !Sort.isOrdered(atom.term().sort()) : !(key instanceof Datum.Nothing)) {
             throw new Unreadable(
-                    "a sorted set or map of " + Describe.kind(key) + (key instanceof Datum.Atom
-                            ? ", which is not Comparable; use a HashSet or HashMap, a PidSet, or index() as the key"
-                            : "; use a HashSet or HashMap, and Collections.min"),
+                    "a sorted set or map of " + Describe.kind(key)
+                            + (key instanceof Datum.Atom
+                                    ? ", which is not Comparable; use a HashSet or HashMap, a PidSet, or index() as the key"
+                                    : "; use a HashSet or HashMap, and Collections.min"),
                     token);
         }
     }

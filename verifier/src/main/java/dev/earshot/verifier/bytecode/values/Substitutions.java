@@ -32,8 +32,11 @@ public final class Substitutions {
             return new Val.Entry(map(entry.owner(), change), entry.key().map(change));
         }
         if (value instanceof Val.Sequence sequence) {
-            return new Val.Sequence(sequence.runs().stream()
-                    .map(run -> new Run(run.domain().map(change), map(run.element(), change))).toList(), sequence.sharers());
+            return new Val.Sequence(
+                    sequence.runs().stream()
+                            .map(run -> new Run(run.domain().map(change), map(run.element(), change)))
+                            .toList(),
+                    sequence.sharers());
         }
         if (value instanceof Val.Data data) {
             return new Val.Data(data.datum().map(change));

@@ -183,7 +183,8 @@ public sealed interface Val {
         }
 
         public Sequence sharedWith(Set<Object> more) {
-            return new Sequence(runs, Stream.concat(sharers.stream(), more.stream()).collect(Collectors.toSet()));
+            return new Sequence(
+                    runs, Stream.concat(sharers.stream(), more.stream()).collect(Collectors.toSet()));
         }
     }
 

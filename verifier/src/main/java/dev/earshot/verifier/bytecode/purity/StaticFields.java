@@ -1,0 +1,98 @@
+package dev.earshot.verifier.bytecode.purity;
+
+import dev.earshot.specs.values.Parts;
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.Refusals;
+import dev.earshot.verifier.bytecode.classes.Site;
+import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.Library;
+import dev.earshot.verifier.bytecode.library.Row;
+import dev.earshot.verifier.bytecode.library.Trait;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.math.BigInteger;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
+
+/**
+ * Refuses static fields that hold an object which changes. What a constant reads of it would depend on what ran before.
+ * The live objects are examined, so their initialisers must be known to be harmless.
+ */
+@NullMarked
+final class StaticFields {
+    private final Map<Field, Site> fields = new LinkedHashMap<>();
+    /** Whether the inspected code changes any collection or array. */
+    private boolean hasChanges;
+
+    void written(Field field, Site site) {
+        fields.put(field, site);
+    }
+
+    void called(Row row) {
+        hasChanges |= row.is(Trait.CHANGES);
+    }
+
+    void requireUnchanging(Refusals refusals) {
+        Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+        fields.forEach((field, site) -> {
+            if (mayChange(field, null, seen)) {
+                refusals.add(
+                        site,
+                        new Unreadable(
+                                "the static field " + field.getName()
+                                        + " holds an object that can change, and all processes share it; use List.copyOf, Set.copyOf or Map.copyOf, or a field of the process",
+                                field.getName()));
+            }
+        });
+    }
+
+    private boolean mayChange(Field field, @Nullable Object owner, Set<Object> seen) {
+        try {
+            if (!field.trySetAccessible()) {
+                return hasChanges;
+            }
+            Object value = field.get(owner);
+            // no constant may read a field that is declared as an array
+            return value != null && field.getType().isArray() ? anyMayChange(value, seen) : mayChange(value, seen);
+        } catch (IllegalAccessException | LinkageError neverRead) {
+            return hasChanges;
+        }
+    }
+
+    private boolean mayChange(@Nullable Object value, Set<Object> seen) {
+        if (value == null || value instanceof Class<?> || value instanceof BigInteger || !seen.add(value)) {
+            return false;
+        }
+        Class<?> type = value.getClass();
+        if (value instanceof Optional<?>
+                || Library.isImmutable(type)
+                || type.getName().startsWith("java.util.Collections$Unmodifiable")) {
+            return anyMayChange(value, seen);
+        }
+        if (type.isArray() || type.getName().equals("java.util.Arrays$ArrayList")) {
+            return hasChanges || anyMayChange(value, seen);
+        }
+        if (ClassFiles.isOfJdk(type) || ConstantRules.isOfProcess(type)) {
+            return Stream.of(Collection.class, Map.class, Map.Entry.class, Appendable.class)
+                            .anyMatch(each -> each.isInstance(value))
+                    || (hasChanges && !Library.isValue(Type.getType(type)));
+        }
+        return ClassFiles.above(type).stream()
+                .filter(each -> !ClassFiles.isOfJdk(each))
+                .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                .anyMatch(field -> !Modifier.isStatic(field.getModifiers()) && mayChange(field, value, seen));
+    }
+
+    private boolean anyMayChange(Object whole, Set<Object> seen) {
+        return Stream.of(Parts.of(whole)).anyMatch(part -> mayChange(part, seen));
+    }
+}
