@@ -6,11 +6,12 @@ import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
+import dev.earshot.verifier.bytecode.values.Val;
+import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -26,38 +27,38 @@ import org.objectweb.asm.tree.IntInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Checks that {@code rounds()} gives a fixed list. The rounds read from one process are assumed for all processes,
- * group sizes and parameters, so the code must not choose among rounds. Anything in the method or in the rounds'
- * constructors that might influence the list is refused.
+ * group sizes and parameters, so the code may loop and branch on constants only. Anything else in the method or in
+ * the rounds' constructors that might influence the list is refused.
  */
 final class RoundList {
-    private static final Set<String> LISTS = Set.of(
-            Type.getInternalName(List.class),
-            Type.getInternalName(Arrays.class),
-            Type.getInternalName(Collections.class),
-            Type.getInternalName(ArrayList.class));
-    private static final Set<String> MAKING =
-            Set.of("of", "copyOf", "asList", "singletonList", "unmodifiableList", "add");
+    /** The calls that make a list or go through one, and run no code of an author. */
+    private static final String MAKING =
+            "java/util/((List|ArrayList|Arrays|Collections)[.](of|copyOf|asList|singletonList|unmodifiableList|add|size|iterator)|Iterator.hasNext|Objects.requireNonNull)";
+
+    private static final String SELECTING = "java/util/((List|ArrayList).get|Iterator.next)";
 
     private final Machine machine;
     private final Class<?> process;
     private final Set<Method> entered = new HashSet<>();
     /** Where a round is put at an index that is computed, or null. */
     private Site placed;
+    /** Where the code branches, or selects an element, or null. */
+    private Site chosen;
+
+    private boolean readsState;
 
     private RoundList(Machine machine, Class<?> process) {
         this.machine = machine;
         this.process = process;
     }
 
-    /** Refuses the method of the class if it chooses, loops, or runs code that is not seen to do neither. */
+    /** Refuses the method of the class unless it is seen to give the same list everywhere. */
     static void requireFixed(Class<?> type, Machine machine) {
         requireFixed(type, "openingRounds", machine);
         requireFixed(type, "rounds", machine);
@@ -67,10 +68,14 @@ final class RoundList {
         ClassFiles files = machine.files;
         ClassFiles.Code code = files.code(files.selected(type, method, "()Ljava/util/List;"));
         RoundList list = new RoundList(machine, type);
-        if (list.check(code, null)
-                && list.placed != null
-                && machine.roundsReadFields
-                && !machine.model.parameters().isEmpty()) {
+        if (!list.check(code, null)) {
+            return;
+        }
+        boolean readsParameters =
+                machine.roundsReadFields && !machine.model.parameters().isEmpty();
+        if (list.chosen != null && (readsParameters || list.readsState)) {
+            list.refuse(list.chosen, "a choice");
+        } else if (list.placed != null && readsParameters) {
             list.refuse(list.placed, "an index that may depend on a parameter");
         }
     }
@@ -86,6 +91,9 @@ final class RoundList {
                             && add.name.equals("add")
                             && add.desc.startsWith("(I")) {
                 placed = lines.site(i, caller);
+            }
+            if (chosen == null && chooses(instructions[i])) {
+                chosen = lines.site(i, caller);
             }
             elements += beginsElement(instructions[i]) ? 1 : 0;
             String obstacle = instructions[i].getOpcode() < 0 ? null : obstacle(instructions[i], code);
@@ -133,15 +141,22 @@ final class RoundList {
         return next.get(0) == Opcodes.DUP && next.get(1) <= Opcodes.SIPUSH;
     }
 
+    /** Whether it is an instruction of loops, which is harmless if all that it sees is constant. */
+    private static boolean chooses(AbstractInsnNode instruction) {
+        int opcode = instruction.getOpcode();
+        return (opcode >= Opcodes.IFEQ && opcode <= Opcodes.IF_ICMPLE)
+                || List.of(Opcodes.GOTO, Opcodes.IALOAD, Opcodes.AALOAD, Opcodes.IASTORE, Opcodes.ARRAYLENGTH)
+                        .contains(opcode)
+                || (instruction instanceof MethodInsnNode call && (call.owner + "." + call.name).matches(SELECTING));
+    }
+
     private String obstacle(AbstractInsnNode instruction, ClassFiles.Code code) {
         int opcode = instruction.getOpcode();
-        if (instruction instanceof JumpInsnNode
-                || instruction instanceof TableSwitchInsnNode
-                || instruction instanceof LookupSwitchInsnNode) {
-            return "a choice";
+        if (chooses(instruction)) {
+            return null;
         }
-        if (opcode >= Opcodes.IALOAD && opcode <= Opcodes.SALOAD) {
-            return "an array that is read";
+        if (instruction instanceof JumpInsnNode || opcode == Opcodes.TABLESWITCH || opcode == Opcodes.LOOKUPSWITCH) {
+            return "a choice";
         }
         if (instruction instanceof InvokeDynamicInsnNode) {
             return "a lambda";
@@ -177,12 +192,14 @@ final class RoundList {
     }
 
     private static String call(MethodInsnNode call, ClassFiles.Code code) {
+        Class<?> owner = ClassFiles.load(call.owner, code.owner());
         if (call.name.equals("<init>")) {
-            return made(ClassFiles.load(call.owner, code.owner()));
+            return made(owner);
         }
-        boolean making = LISTS.contains(call.owner) && MAKING.contains(call.name);
-        boolean check = call.owner.equals(Type.getInternalName(Objects.class)) && call.name.equals("requireNonNull");
-        return making || check ? null : "a call of " + call.name;
+        boolean isOfConstants = owner.isEnum()
+                ? call.name.equals("values") && call.desc.equals("()[L" + call.owner + ";")
+                : owner == Integer.class && call.name.matches("valueOf|intValue");
+        return isOfConstants || (call.owner + "." + call.name).matches(MAKING) ? null : "a call of " + call.name;
     }
 
     private static String made(Class<?> type) {
@@ -198,11 +215,24 @@ final class RoundList {
         boolean set = code.method().name.equals("<init>") && owner == code.owner();
         Field field = machine.files.field(owner, instruction.name, instruction.desc);
         machine.roundsReadFields |= instruction.getOpcode() == Opcodes.GETFIELD && !field.isSynthetic();
+        readsState |= instruction.getOpcode() == Opcodes.GETFIELD
+                && (!Modifier.isFinal(field.getModifiers()) || machine.model.isVariable(field));
         return switch (instruction.getOpcode()) {
             case Opcodes.GETFIELD -> own ? null : "field " + instruction.name + " of another object";
             case Opcodes.PUTFIELD -> set ? null : "a write to field " + instruction.name;
-            default -> field.isEnumConstant() ? null : "the static field " + instruction.name;
+            default -> field.isEnumConstant() || isConstant(field) ? null : "the static field " + instruction.name;
         };
+    }
+
+    /** Whether the static field holds a number, an enum or an immutable list of these, the same in every run. */
+    private boolean isConstant(Field field) {
+        if (!Modifier.isFinal(field.getModifiers()) || field.isSynthetic()) {
+            return false;
+        }
+        machine.reproducible.requireInitialised(field.getDeclaringClass());
+        Datum datum = machine.constants.read(field, null) instanceof Val.Data data ? data.datum() : null;
+        return (datum instanceof Datum.Keyed list && list.origin().isIndexed() ? list.value() : datum)
+                instanceof Datum.Atom;
     }
 
     /** Constants, local variables, sums of them, and lists in the making. */
