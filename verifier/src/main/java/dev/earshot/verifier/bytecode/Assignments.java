@@ -2,13 +2,12 @@ package dev.earshot.verifier.bytecode;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.transition.CodePlace;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
 
 /**
  * Finds the line at which a round assigns a field.
@@ -24,16 +23,11 @@ public final class Assignments {
     public static Optional<CodePlace> in(Class<?> round, String field) {
         ClassFiles files = new ClassFiles();
         ClassFiles.Code code = files.code(files.selected(round, "update", "(Ldev/earshot/specs/Mailbox;)V"));
-        int line = 0;
-        for (AbstractInsnNode each : code.method().instructions) {
-            if (each instanceof LineNumberNode number) {
-                line = number.line;
-            } else if (each instanceof FieldInsnNode write
-                    && write.getOpcode() == Opcodes.PUTFIELD
-                    && write.name.equals(field)) {
-                return Optional.of(code.at(line));
-            }
-        }
-        return Optional.empty();
+        return Lines.sites(code, null).entrySet().stream()
+                .filter(each -> each.getKey() instanceof FieldInsnNode write
+                        && write.getOpcode() == Opcodes.PUTFIELD
+                        && write.name.equals(field))
+                .map(each -> each.getValue().place())
+                .findFirst();
     }
 }

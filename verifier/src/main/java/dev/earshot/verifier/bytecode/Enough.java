@@ -69,8 +69,7 @@ final class Enough {
         List<Val> arguments = List.of(machine.constants.of(round), Val.Mailbox.RECEIVED);
         Optional<Val> value = machine.readOnly(target, code, arguments, machine.model.symbolic(self));
         if (value.isEmpty()) {
-            Purity.require(
-                    machine.files, machine.refusals, machine.model::isVariable, process, type, NAME, DESCRIPTOR, what);
+            new Purity(machine.files, machine.refusals, machine.model::isVariable, process, type, what).require(code);
             return Optional.empty();
         }
         if (target.defined.stream().anyMatch(Enough::mentionsOperator)) {

@@ -106,9 +106,7 @@ final class Handover {
         model.setSelf(first);
         Val result = machine.readOnly(new Target(Target.Kind.OUTPUT, p, null, null), code, List.of(first), heap)
                 .orElse(Val.Poison.WORD);
-        if (!(result.target() instanceof Val.Data data
-                && data.datum() instanceof Datum.Maybe option
-                && option.optional())) {
+        if (!(result.target().datum() instanceof Datum.Maybe option && option.optional())) {
             throw new Unreadable("output() of " + name
                     + " cannot be read, and the second part starts from it; return a value of the state");
         }

@@ -50,15 +50,8 @@ final class Output {
         }
         if (value.isEmpty()) {
             isEmpty = false;
-            Purity.require(
-                    machine.files,
-                    machine.refusals,
-                    machine.model::isVariable,
-                    type,
-                    type,
-                    NAME,
-                    DESCRIPTOR,
-                    "output()");
+            new Purity(machine.files, machine.refusals, machine.model::isVariable, type, type, "output()")
+                    .require(code);
             return Optional.empty();
         }
         isEmpty &= value.get() instanceof Val.Poison || present(value.get()) == Literal.FALSE;
@@ -82,7 +75,7 @@ final class Output {
     }
 
     private static Term present(Val value) {
-        return value instanceof Val.Data data && data.datum() instanceof Datum.Maybe maybe ? maybe.present() : null;
+        return value.datum() instanceof Datum.Maybe maybe ? maybe.present() : null;
     }
 
     /** What is to be told of it besides the claims. */

@@ -370,7 +370,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         ClassFiles.Code send =
                 run(round.getClass(), "send", SEND, List.of(machine.constants.of(round), Val.Given.OUTBOX), sending);
         Term sends = Numbers.term(sending.get(StackFrame.Sent.ADDRESSED));
-        Datum message = sending.get(StackFrame.Sent.MESSAGE) instanceof Val.Data data ? data.datum() : null;
+        Datum message = sending.get(StackFrame.Sent.MESSAGE).datum();
         if (message == null && machine.refusals.all().isEmpty()) {
             throw new Unreadable("what round " + name + " sends is not data in every case");
         }

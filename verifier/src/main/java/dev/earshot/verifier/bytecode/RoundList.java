@@ -6,7 +6,6 @@ import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
-import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -230,7 +229,7 @@ final class RoundList {
             return false;
         }
         machine.reproducible.requireInitialised(field.getDeclaringClass());
-        Datum datum = machine.constants.read(field, null) instanceof Val.Data data ? data.datum() : null;
+        Datum datum = machine.constants.read(field, null).datum();
         return (datum instanceof Datum.Keyed list && list.origin().isIndexed() ? list.value() : datum)
                 instanceof Datum.Atom;
     }

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -44,15 +42,12 @@ public final class FieldUses {
 
     private static void collect(Field field, ClassFiles.Code code, List<Site> sites) {
         String owner = Type.getInternalName(field.getDeclaringClass());
-        int line = 0;
-        for (AbstractInsnNode instruction : code.method().instructions) {
-            if (instruction instanceof LineNumberNode number) {
-                line = number.line;
-            } else if (instruction instanceof FieldInsnNode use
+        Lines.sites(code, null).forEach((instruction, site) -> {
+            if (instruction instanceof FieldInsnNode use
                     && use.name.equals(field.getName())
                     && use.owner.equals(owner)) {
-                sites.add(new Site(null, code, line));
+                sites.add(site);
             }
-        }
+        });
     }
 }

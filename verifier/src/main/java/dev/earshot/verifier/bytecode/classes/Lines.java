@@ -1,6 +1,8 @@
 package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.api.Internal;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -27,6 +29,14 @@ public final class Lines {
             }
             lines[i] = line;
         }
+    }
+
+    /** Each instruction with its site, in order. Labels are among them. */
+    public static Map<AbstractInsnNode, Site> sites(ClassFiles.Code code, Site caller) {
+        Lines lines = new Lines(code);
+        Map<AbstractInsnNode, Site> sites = new LinkedHashMap<>();
+        code.method().instructions.forEach(each -> sites.put(each, lines.site(sites.size(), caller)));
+        return sites;
     }
 
     /** The first line of the method; 0 if it has none. */

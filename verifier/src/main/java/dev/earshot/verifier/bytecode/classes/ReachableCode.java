@@ -114,13 +114,8 @@ public final class ReachableCode {
         return new Digest(code.isComplete ? Optional.of(code.hash()) : Optional.empty(), Set.copyOf(code.constants));
     }
 
-    private static boolean isOfJdk(Class<?> type) {
-        ClassLoader loader = type.getClassLoader();
-        return loader == null || loader == ClassLoader.getPlatformClassLoader();
-    }
-
     private static boolean isAuthors(Class<?> type) {
-        return !isOfJdk(type)
+        return !ClassFiles.isOfJdk(type)
                 && !(type.getName().startsWith(Round.class.getPackageName() + ".")
                         && Objects.equals(
                                 type.getProtectionDomain().getCodeSource(),
@@ -170,7 +165,7 @@ public final class ReachableCode {
                 for (int i = 0; i < Array.getLength(object); i++) {
                     parts.add(Array.get(object, i));
                 }
-            } else if (isOfJdk(type) || (object instanceof List<?> && !isAuthors(type))) {
+            } else if (ClassFiles.isOfJdk(type) || (object instanceof List<?> && !isAuthors(type))) {
                 contents(object, parts);
             } else if (object instanceof GoodPhases<?> phases) {
                 parts.addAll(List.of(phases.name(), phases.start(), phases.links()));
@@ -207,7 +202,7 @@ public final class ReachableCode {
             parts.addAll(List.of(sequence.first(), sequence.second()));
         }
         // the fields of the base class say where a process runs, and this one runs nowhere
-        for (; !isOfJdk(type) && type != RoundProcess.class; type = type.getSuperclass()) {
+        for (; !ClassFiles.isOfJdk(type) && type != RoundProcess.class; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
                     field.setAccessible(true);

@@ -1,5 +1,7 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Conditionals;
@@ -36,6 +38,42 @@ public record Call(
         Site site) {
     public Val argument(int index) {
         return arguments.get(index);
+    }
+
+    public Target target() {
+        return machine.target;
+    }
+
+    public Model model() {
+        return machine.model;
+    }
+
+    public ClassFiles files() {
+        return machine.files;
+    }
+
+    public Refusals refusals() {
+        return machine.refusals;
+    }
+
+    /** A refusal that points at this call. */
+    public Unreadable refusal(String message) {
+        return new Unreadable(message, name);
+    }
+
+    /** The refusal of an operand for which the method has no meaning. */
+    public Unreadable refusalOf(Val operand) {
+        return refusal(name + " of " + Describe.kind(operand));
+    }
+
+    /** Reads the code in place of this call; null for void. */
+    public Val inline(ClassFiles.Code code) {
+        return machine.call(code, arguments, heap, path, site);
+    }
+
+    /** A call of another method at the same place. */
+    Call of(String method, String type, List<Val> values) {
+        return new Call(machine, method, type, values, heap, path, site);
     }
 
     /** The same call under another name. */
@@ -99,8 +137,7 @@ public record Call(
                 ? Numbers.asInt(value)
                 : sort == Sort.BOOL ? Numbers.asBool(value) : Numbers.term(value);
         if (term == null || !term.sort().equals(sort)) {
-            throw new Unreadable(
-                    name + " is used on " + Describe.kind(value) + ", where " + sort + " is expected", name);
+            throw refusal(name + " is used on " + Describe.kind(value) + ", where " + sort + " is expected");
         }
         return term;
     }

@@ -28,11 +28,6 @@ public final class Casts {
     private Casts() {}
 
     /** When the value is an instance of the class. */
-    static Term isInstance(Step step, Val value, String internalName) {
-        Class<?> type = ClassFiles.load(internalName, step.activation().code.owner());
-        return isInstance(step.machine(), value, type);
-    }
-
     public static Term isInstance(Machine machine, Val value, Class<?> type) {
         return Terms.and(value.isSet(), fits(machine, value.target(), type));
     }
@@ -52,7 +47,7 @@ public final class Casts {
     }
 
     private static Term isOf(Machine machine, Val value, Class<?> type) {
-        if (value instanceof Val.Data data && data.datum() instanceof Datum.Choice choice) {
+        if (value.datum() instanceof Datum.Choice choice) {
             List<Term> guards = new ArrayList<>();
             for (Datum.Case each : choice.cases()) {
                 if (type.isAssignableFrom(each.type())) {
@@ -93,9 +88,7 @@ public final class Casts {
         }
         Class<?> type = value instanceof Val.Cell cell
                 ? cell.type()
-                : value instanceof Val.Data data && data.datum() instanceof Datum.Product product
-                        ? product.type()
-                        : null;
+                : value.datum() instanceof Datum.Product product ? product.type() : null;
         return type != null && !type.isRecord() && ClassFiles.isHelper(type) ? type : null;
     }
 
@@ -110,7 +103,7 @@ public final class Casts {
         if (value instanceof Val.Cell cell) {
             return cell.type();
         }
-        if (value instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed) {
+        if (value.datum() instanceof Datum.Keyed keyed) {
             return keyed.origin().type();
         }
         if (value instanceof Val.Either either) {
@@ -176,12 +169,6 @@ public final class Casts {
     }
 
     /** The value as an instance of the class; that it is one is an obligation, where it is not clear. */
-    static Val cast(Step step, Val value, String internalName) {
-
-        Class<?> type = ClassFiles.load(internalName, step.activation().code.owner());
-        return cast(step.call("a cast", "", List.of(value)), value, type);
-    }
-
     public static Val cast(Call call, Val value, Class<?> type) {
         if (type == Object.class || value instanceof Val.Poison || value instanceof Val.Clash) {
             return value;

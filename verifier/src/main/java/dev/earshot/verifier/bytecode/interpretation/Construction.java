@@ -25,14 +25,13 @@ import org.objectweb.asm.tree.MethodInsnNode;
 public final class Construction {
     private Construction() {}
 
-    static Val allocate(Step step, String internalName) {
-        Class<?> type = ClassFiles.load(internalName, step.activation().code.owner());
+    static Val.Allocated allocate(Machine machine, Class<?> type) {
         if (type.isAnonymousClass()) {
             throw new Unreadable(
                     "an anonymous class; only records are made in rounds and claims: write a lambda or a record",
                     "new");
         }
-        boolean isPart = RoundProcess.class.isAssignableFrom(type) && step.machine().target.inConstructor;
+        boolean isPart = RoundProcess.class.isAssignableFrom(type) && machine.target.inConstructor;
         if (!isPart && !type.isRecord() && !Library.isCollection(type) && !ClassFiles.isHelper(type)) {
             throw new Unreadable(
                     "new " + type.getSimpleName()
@@ -42,13 +41,12 @@ public final class Construction {
                                     : "use one of those"),
                     type.getSimpleName());
         }
-        return new Val.Allocated(step.machine().number(), type);
+        return new Val.Allocated(machine.number(), type);
     }
 
     /** A constructor: the finished record takes the place of the object that was allocated. */
     static Val construct(Step step, MethodInsnNode instruction, List<Val> arguments) {
-        Class<?> owner =
-                ClassFiles.load(instruction.owner, step.activation().code.owner());
+        Class<?> owner = step.load(instruction.owner);
         if (owner == Record.class || owner == Object.class || owner == RoundProcess.class) {
             return Val.Poison.WORD;
         }
@@ -60,7 +58,7 @@ public final class Construction {
             return Val.Poison.WORD;
         }
         if (chained) {
-            Invocations.inline(call, step.machine().files.constructor(owner, instruction.desc));
+            call.inline(step.machine().files.constructor(owner, instruction.desc));
             return Val.Poison.WORD;
         }
         throw new Unreadable("new " + owner.getSimpleName(), owner.getSimpleName());
@@ -85,8 +83,7 @@ public final class Construction {
                                             .map(field -> zero(field.getType()))
                                             .toList()),
                                     allocated.type()));
-            Invocations.inline(
-                    call.with(arguments), call.machine().files.constructor(allocated.type(), call.descriptor()));
+            call.with(arguments).inline(call.files().constructor(allocated.type(), call.descriptor()));
             return arguments.get(0);
         }
         if (!allocated.type().isRecord()) {
@@ -99,7 +96,7 @@ public final class Construction {
         }
         Call before = call.in(new LinkedHashMap<>(call.heap()));
         Val made = record(call, allocated);
-        if (made instanceof Val.Data data && call.machine().target.kind != Target.Kind.CLAIM) {
+        if (made instanceof Val.Data data && call.target().kind != Target.Kind.CLAIM) {
             RecordCopies.require(before, (Datum.Product) data.datum());
         }
         return made;
@@ -111,7 +108,7 @@ public final class Construction {
         for (RecordComponent component : declared) {
             call.heap().put(place(allocated, component), zero(component.getType()));
         }
-        Invocations.inline(call, call.machine().files.constructor(allocated.type(), call.descriptor()));
+        call.inline(call.files().constructor(allocated.type(), call.descriptor()));
         List<Datum> components = new ArrayList<>();
         boolean poisoned = false;
         for (RecordComponent component : declared) {

@@ -9,6 +9,7 @@ import dev.earshot.verifier.bytecode.classes.Suggestions;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.ComparatorKey;
 import dev.earshot.verifier.bytecode.values.Convert;
+import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -23,7 +24,6 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.objectweb.asm.Type;
 
@@ -44,8 +44,8 @@ public final class Equality {
             }
             return Terms.eq(p.pid(), q.pid());
         }
-        Datum left = a instanceof Val.Data data ? data.datum() : null;
-        Datum right = b instanceof Val.Data data ? data.datum() : null;
+        Datum left = a.datum();
+        Datum right = b.datum();
         if (left == null || right == null || !isInterned(left) || !isInterned(right)) {
             throw new Unreadable(
                     "== compares references of "
@@ -93,7 +93,7 @@ public final class Equality {
         Val receiver = call.argument(0);
         Val other = call.argument(1);
         if (isWritten(call.machine(), method)) {
-            return call.term(Invocations.inline(call, call.machine().files.code(method)), Sort.BOOL);
+            return call.term(call.inline(call.files().code(method)), Sort.BOOL);
         }
         if (other instanceof Val.Poison || other instanceof Val.Clash) {
             throw new Unreadable(other instanceof Val.Clash clash ? clash.message() : "a value after an error");
@@ -112,10 +112,10 @@ public final class Equality {
 
     /** {@code a.equals(b)} as a library's code calls it; a is not null. */
     public static Term equal(Call call, Val a, Val b) {
-        if (a instanceof Val.Data data && data.datum() instanceof Datum.Nothing) {
+        if (a.datum() instanceof Datum.Nothing) {
             return Literal.TRUE;
         }
-        Call of = new Call(call.machine(), "equals", EQUALS, List.of(a, b), call.heap(), call.path(), call.site());
+        Call of = call.of("equals", EQUALS, List.of(a, b));
         return call.term(Invocations.ofObject(of, Object.class), Sort.BOOL);
     }
 
@@ -139,18 +139,15 @@ public final class Equality {
     }
 
     private static void requireReflexive(Call call, Val value) {
-        if (value instanceof Val.Data data && data.datum() instanceof Datum.Choice choice) {
+        if (value.datum() instanceof Datum.Choice choice) {
             choice.cases().forEach(each -> requireReflexive(call, new Val.Data(each.content())));
-        } else if (value instanceof Val.Data data
-                && data.datum() instanceof Datum.Product product
-                && isWritten(call.machine(), call.machine().files.selected(product.type(), "equals", EQUALS))
+        } else if (value.datum() instanceof Datum.Product product
+                && isWritten(call.machine(), call.files().selected(product.type(), "equals", EQUALS))
                 && equal(call, value, value) != Literal.TRUE) {
-            throw new Unreadable(
-                    "a comparison that is true of one and the same "
-                            + product.type().getSimpleName()
-                            + " without asking its equals, which is not seen to say so too; write an equals that is true of"
-                            + " a value and itself",
-                    call.name());
+            throw call.refusal("a comparison that is true of one and the same "
+                    + product.type().getSimpleName()
+                    + " without asking its equals, which is not seen to say so too; write an equals that is true of"
+                    + " a value and itself");
         }
     }
 
@@ -172,25 +169,15 @@ public final class Equality {
     }
 
     private static void refuseWritten(Call call, Datum datum, String method, String descriptor, String what) {
-        Consumer<Datum> inside = part -> refuseWritten(call, part, method, descriptor, what);
-        if (datum instanceof Datum.Maybe maybe) {
-            inside.accept(maybe.content());
-        } else if (datum instanceof Datum.Keyed keyed) {
-            inside.accept(keyed.value());
-        } else if (datum instanceof Datum.Table table) {
-            inside.accept(table.content());
-        } else if (datum instanceof Datum.Choice choice) {
-            choice.cases().forEach(each -> inside.accept(each.content()));
-        } else if (Casts.isHelper(new Val.Data(datum))) {
+        if (Casts.isHelper(new Val.Data(datum))) {
             throw identity(new Val.Data(datum));
-        } else if (datum instanceof Datum.Product product) {
-            if (product.type().isRecord()
-                    && isWritten(call.machine(), call.machine().files.selected(product.type(), method, descriptor))) {
-                String name = product.type().getSimpleName();
-                throw new Unreadable(call.name() + " of values of " + name + ", which has " + what, call.name());
-            }
-            product.components().forEach(inside);
         }
+        if (datum instanceof Datum.Product product
+                && product.type().isRecord()
+                && isWritten(call.machine(), call.files().selected(product.type(), method, descriptor))) {
+            throw call.refusal(call.name() + " of values of " + product.type().getSimpleName() + ", which has " + what);
+        }
+        Datums.parts(datum).forEach(part -> refuseWritten(call, part, method, descriptor, what));
     }
 
     /** What {@code equals} of the JDK, the library, or of a record gives for values that are not null. */
@@ -253,7 +240,7 @@ public final class Equality {
     /** Objects that exist: of the JDK's classes those whose {@code equals} is known, of others the same object. */
     private static Term ofObjects(Call call, Object left, Object right) {
         boolean identity =
-                call.machine().files.selected(left.getClass(), "equals", EQUALS).getDeclaringClass() == Object.class;
+                call.files().selected(left.getClass(), "equals", EQUALS).getDeclaringClass() == Object.class;
         if (identity) {
             return Literal.of(left == right);
         }
@@ -333,9 +320,7 @@ public final class Equality {
                 && Sort.isOrdered(first.term().sort())) {
             boolean alike = Convert.box(first.type()) == Convert.box(second.type());
             call.require(Literal.of(alike), "the values compared are of one class");
-            Term x = first.term();
-            Term y = second.term();
-            return Numbers.comparison(Terms.lt(x, y), Terms.eq(x, y), Terms.lt(y, x), true);
+            return Numbers.comparison(first.term(), second.term(), true);
         }
         throw new Unreadable(
                 "a comparison of " + Describe.kind(a) + " and " + Describe.kind(b)
@@ -346,15 +331,7 @@ public final class Equality {
     /** What a comparator gives for two values. */
     public static Val compared(Call call, ComparatorKey ordering, Val a, Val b) {
         if (ordering instanceof ComparatorKey.Natural) {
-            Call natural = new Call(
-                    call.machine(),
-                    "compareTo",
-                    "(Ljava/lang/Object;)I",
-                    List.of(a, b),
-                    call.heap(),
-                    call.path(),
-                    call.site());
-            return Invocations.ofObject(natural, Comparable.class);
+            return Invocations.ofObject(call.of("compareTo", "(Ljava/lang/Object;)I", List.of(a, b)), Comparable.class);
         }
         if (ordering instanceof ComparatorKey.Written written) {
             return call.applied(Comparator.class, written.comparator(), call.path(), a, b);

@@ -63,8 +63,7 @@ final class Fields {
 
     /** The field that the instruction names. */
     private static Field field(Step step, FieldInsnNode instruction, boolean isStatic) {
-        Class<?> owner =
-                ClassFiles.load(instruction.owner, step.activation().code.owner());
+        Class<?> owner = step.load(instruction.owner);
         Field field = step.machine().files.field(owner, instruction.name, instruction.desc);
         if (Modifier.isStatic(field.getModifiers()) != isStatic) {
             throw new Unreadable(
@@ -147,12 +146,10 @@ final class Fields {
         if (target instanceof Val.Live live) {
             return live(machine, live.object(), field);
         }
-        if (target instanceof Val.Data data && data.datum() instanceof Datum.Product product) {
+        if (target.datum() instanceof Datum.Product product) {
             return component(product, instruction.name);
         }
-        if (target instanceof Val.Data data
-                && data.datum() instanceof Datum.Atom atom
-                && atom.type().isEnum()) {
+        if (target.datum() instanceof Datum.Atom atom && atom.type().isEnum()) {
             return ofConstants(machine, atom, field);
         }
         throw new Unreadable("field " + instruction.name + " of " + Describe.kind(target), instruction.name);

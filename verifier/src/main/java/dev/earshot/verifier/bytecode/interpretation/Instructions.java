@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
-import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Gathering;
@@ -60,31 +59,11 @@ public final class Instructions {
         } else if (instruction instanceof IntInsnNode operand && opcode != Opcodes.NEWARRAY) {
             frame.push(Val.integer(operand.operand));
         } else if (instruction instanceof IntInsnNode operand) {
-            array(
-                    step,
-                    List.<Class<?>>of(
-                                    boolean.class,
-                                    char.class,
-                                    float.class,
-                                    double.class,
-                                    byte.class,
-                                    short.class,
-                                    int.class,
-                                    long.class)
-                            .get(operand.operand - Opcodes.T_BOOLEAN));
+            array(step, "[" + "ZCFDBSIJ".charAt(operand.operand - Opcodes.T_BOOLEAN), 1);
         } else if (instruction instanceof IincInsnNode increment) {
             increment(step, increment);
         } else if (instruction instanceof MultiANewArrayInsnNode array) {
-            List<Val> lengths = frame.pop(array.dims);
-            step.push(
-                    1,
-                    lengths,
-                    () -> step.machine()
-                            .iteration
-                            .construct(
-                                    step.call("new", "", lengths),
-                                    ClassFiles.load(
-                                            array.desc, step.activation().code.owner())));
+            array(step, array.desc, array.dims);
         } else if (instruction instanceof TypeInsnNode type) {
             typed(step, type);
         } else if (!Stacks.execute(frame, opcode)) {
@@ -107,8 +86,7 @@ public final class Instructions {
                 return ExactDoubles.constant(number);
             }
             if (value instanceof Type type && type.getSort() == Type.OBJECT) {
-                return new Val.Live(ClassFiles.load(
-                        type.getInternalName(), step.activation().code.owner()));
+                return new Val.Live(step.load(type.getInternalName()));
             }
             if (value instanceof Float) {
                 throw new Unreadable(FLOATING, value.toString(), value + "f", "double", "float");
@@ -128,28 +106,30 @@ public final class Instructions {
     private static void typed(Step step, TypeInsnNode instruction) {
         StackFrame frame = step.frame();
         switch (instruction.getOpcode()) {
-            case Opcodes.NEW -> step.push(1, List.of(), () -> Construction.allocate(step, instruction.desc));
+            case Opcodes.NEW ->
+                step.push(1, List.of(), () -> Construction.allocate(step.machine(), step.load(instruction.desc)));
             case Opcodes.CHECKCAST -> {
                 Val value = frame.pop();
-                step.push(1, List.of(value), () -> Casts.cast(step, value, instruction.desc));
+                step.push(
+                        1,
+                        List.of(value),
+                        () -> Casts.cast(step.call("a cast", "", List.of(value)), value, step.load(instruction.desc)));
             }
             case Opcodes.INSTANCEOF -> {
                 Val value = frame.pop();
-                step.push(1, List.of(value), () -> Val.bool(Casts.isInstance(step, value, instruction.desc)));
+                step.push(
+                        1,
+                        List.of(value),
+                        () -> Val.bool(Casts.isInstance(step.machine(), value, step.load(instruction.desc))));
             }
-            default ->
-                array(
-                        step,
-                        ClassFiles.load(instruction.desc, step.activation().code.owner()));
+            default -> array(step, "[" + Type.getObjectType(instruction.desc).getDescriptor(), 1);
         }
     }
 
-    private static void array(Step step, Class<?> component) {
-        List<Val> length = step.frame().pop(1);
-        step.push(
-                1,
-                length,
-                () -> step.machine().iteration.construct(step.call("new", "", length), component.arrayType()));
+    private static void array(Step step, String descriptor, int dimensions) {
+        List<Val> lengths = step.frame().pop(dimensions);
+        Call call = step.call("new", "", lengths);
+        step.push(1, lengths, () -> step.machine().iteration.construct(call, step.load(descriptor)));
     }
 
     private static Val access(Step step, List<Val> operands) {
@@ -176,11 +156,7 @@ public final class Instructions {
             step.push(1, List.of(value), () -> Val.integer(kept(step, int.class, integer(value))));
         } else if (opcode == Opcodes.LCMP) {
             List<Val> operands = frame.pop(2);
-            step.push(1, operands, () -> {
-                Term a = integer(operands.get(0));
-                Term b = integer(operands.get(1));
-                return Numbers.comparison(Terms.lt(a, b), Terms.eq(a, b), Terms.lt(b, a), false);
-            });
+            step.push(1, operands, () -> Numbers.comparison(integer(operands.get(0)), integer(operands.get(1)), false));
         } else {
             unreadable(step, opcode);
         }
@@ -349,8 +325,6 @@ public final class Instructions {
                 || opcode == Opcodes.F2L
                 || opcode == Opcodes.D2L;
 
-        step.push(wide ? 2 : 1, operands, () -> {
-            return ExactDoubles.execute(step.call("", "", operands), opcode);
-        });
+        step.push(wide ? 2 : 1, operands, () -> ExactDoubles.execute(step.call("", "", operands), opcode));
     }
 }

@@ -71,7 +71,7 @@ final class Invocations {
 
     /** A static method. */
     static Val ofClass(Call call, Class<?> owner) {
-        Method method = call.machine().files.method(owner, call.name(), call.descriptor());
+        Method method = call.files().method(owner, call.name(), call.descriptor());
         requireStatic(method, true);
         requireRow(method);
         Optional<Meaning> iterating = call.machine().iteration.meaning(call, method);
@@ -88,7 +88,7 @@ final class Invocations {
         if (ClassFiles.isOfJdk(method.getDeclaringClass())) {
             throw Suggestions.unknown(method.getDeclaringClass(), call.name());
         }
-        return inline(call, call.machine().files.code(method));
+        return call.inline(call.files().code(method));
     }
 
     private static void requireRow(Method method) {
@@ -138,7 +138,7 @@ final class Invocations {
         if (Modifier.isPrivate(named.getModifiers())) {
             return run(call, named);
         }
-        if (receiver instanceof Val.Data data && data.datum() instanceof Datum.Choice choice) {
+        if (receiver.datum() instanceof Datum.Choice choice) {
             Alternatives alternatives = new Alternatives();
             for (Datum.Case each : choice.cases()) {
                 Val content = new Val.Data(each.content());
@@ -149,9 +149,7 @@ final class Invocations {
         if (receiver instanceof Val.Lambda lambda) {
             return Lambdas.call(call, lambda, named);
         }
-        if (receiver instanceof Val.Data data
-                && data.datum() instanceof Datum.Atom atom
-                && atom.type().isEnum()) {
+        if (receiver.datum() instanceof Datum.Atom atom && atom.type().isEnum()) {
             return ofEnum(call, atom, named);
         }
         Class<?> type = Casts.given(receiver) != null ? null : Casts.known(call.machine(), receiver);
@@ -159,29 +157,25 @@ final class Invocations {
             return open(call, receiver, named);
         }
         if (!named.getDeclaringClass().isAssignableFrom(type)) {
-            throw new Unreadable(
-                    "a call of " + call.name() + " on " + Describe.kind(receiver) + ", which is no "
-                            + named.getDeclaringClass().getSimpleName(),
-                    call.name());
+            throw call.refusal("a call of " + call.name() + " on " + Describe.kind(receiver) + ", which is no "
+                    + named.getDeclaringClass().getSimpleName());
         }
-        return run(call, call.machine().files.selected(type, named));
+        return run(call, call.files().selected(type, named));
     }
 
     /** Of an object whose class is not known, the methods whose meaning every class keeps to. */
     private static Val open(Call call, Val receiver, Method named) {
         boolean kept = call.machine().meaning(named).isPresent() || ClassFiles.isOfJdk(named.getDeclaringClass());
         if (!kept) {
-            throw new Unreadable(
-                    "a call of " + call.name() + " on " + Describe.kind(receiver)
-                            + ", whose class is open, so which method runs is not known",
-                    call.name());
+            throw call.refusal("a call of " + call.name() + " on " + Describe.kind(receiver)
+                    + ", whose class is open, so which method runs is not known");
         }
         return run(call, named);
     }
 
     /** On an enum value: of one constant or another, each of which may have a method of its own. */
     private static Val ofEnum(Call call, Datum.Atom atom, Method named) {
-        ClassFiles files = call.machine().files;
+        ClassFiles files = call.files();
         Map<Object, Method> methods = new LinkedHashMap<>();
         for (Object constant : atom.type().getEnumConstants()) {
             methods.put(constant, files.selected(constant.getClass(), named));
@@ -200,7 +194,7 @@ final class Invocations {
 
     /** {@code super.method(…)}, or a private method. */
     static Val special(Call call, Class<?> caller, Class<?> owner) {
-        Method method = call.machine().files.special(caller, owner, call.name(), call.descriptor());
+        Method method = call.files().special(caller, owner, call.name(), call.descriptor());
         Val receiver = call.machine().dereference(call.argument(0), call.name(), call);
         return receiver instanceof Val.Poison ? receiver : run(on(call, receiver), method);
     }
@@ -224,10 +218,6 @@ final class Invocations {
         if (jdk || Modifier.isAbstract(method.getModifiers())) {
             throw Suggestions.unknown(method.getDeclaringClass(), call.name());
         }
-        return inline(call, call.machine().files.code(method));
-    }
-
-    static Val inline(Call call, ClassFiles.Code code) {
-        return call.machine().call(code, call.arguments(), call.heap(), call.path(), call.site());
+        return call.inline(call.files().code(method));
     }
 }

@@ -22,9 +22,8 @@ import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /** The condition of each branch of a jump. */
 public final class Jumps {
-    private static final IntComparison[] COMPARISONS = {
-        IntComparison.EQ, IntComparison.NE, IntComparison.LT, IntComparison.GE, IntComparison.GT, IntComparison.LE
-    };
+    /** In the order of their opcodes. */
+    private static final IntComparison[] COMPARISONS = IntComparison.values();
 
     private Jumps() {}
 

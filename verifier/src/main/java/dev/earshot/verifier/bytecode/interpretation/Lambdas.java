@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
@@ -168,20 +167,12 @@ public final class Lambdas {
             return target;
         }
         if (!(target instanceof Val.Lambda) && !isObject(target)) {
-            throw new Unreadable("the function given to " + call.name() + " is " + Describe.kind(target), call.name());
+            throw call.refusal("the function given to " + call.name() + " is " + Describe.kind(target));
         }
         Method method = functional(functional);
         List<Val> arguments = new ArrayList<>(List.of(target));
         arguments.addAll(values);
-        Call of = new Call(
-                call.machine(),
-                method.getName(),
-                Type.getMethodDescriptor(method),
-                arguments,
-                call.heap(),
-                call.path(),
-                call.site());
-        return Invocations.ofObject(of, functional);
+        return Invocations.ofObject(call.of(method.getName(), Type.getMethodDescriptor(method), arguments), functional);
     }
 
     private static boolean isObject(Val target) {
@@ -197,11 +188,10 @@ public final class Lambdas {
         if (runs) {
             return run(call, lambda);
         }
-        Method body = call.machine()
-                .files
+        Method body = call.files()
                 .defaulted(shape.interfaces(), named)
-                .orElseThrow(() -> new Unreadable(
-                        "a call of " + call.name() + " on a lambda, which has no such method of its own", call.name()));
+                .orElseThrow(() ->
+                        call.refusal("a call of " + call.name() + " on a lambda, which has no such method of its own"));
         return Invocations.run(call, body);
     }
 
@@ -237,16 +227,10 @@ public final class Lambdas {
     }
 
     private static Val constructed(Call call, Val.Handle handle, List<Val> arguments) {
-        if (!handle.owner().isRecord()
-                && !Library.isCollection(handle.owner())
-                && !ClassFiles.isHelper(handle.owner())) {
-            throw new Unreadable(
-                    "new " + handle.owner().getSimpleName() + "; only records are made in rounds and claims");
-        }
-        Val.Allocated allocated = new Val.Allocated(call.machine().number(), handle.owner());
+        Val.Allocated allocated = Construction.allocate(call.machine(), handle.owner());
         List<Val> all = new ArrayList<>(List.of(allocated));
         all.addAll(arguments);
-        return Construction.constructed(named(call, handle, all), allocated);
+        return Construction.constructed(call.of(handle.name(), handle.descriptor(), all), allocated);
     }
 
     private static Val invoked(Call call, Val.Handle handle, List<Val> arguments) {
@@ -258,16 +242,11 @@ public final class Lambdas {
                 throw new Unreadable(clash.message());
             }
         }
-        Call of = named(call, handle, arguments);
+        Call of = call.of(handle.name(), handle.descriptor(), arguments);
         return switch (handle.tag()) {
             case Opcodes.H_INVOKESTATIC -> Invocations.ofClass(of, handle.owner());
             case Opcodes.H_INVOKESPECIAL -> Invocations.special(of, handle.caller(), handle.owner());
             default -> Invocations.ofObject(of, handle.owner());
         };
-    }
-
-    private static Call named(Call call, Val.Handle handle, List<Val> arguments) {
-        return new Call(
-                call.machine(), handle.name(), handle.descriptor(), arguments, call.heap(), call.path(), call.site());
     }
 }

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
@@ -24,7 +25,7 @@ final class RecordCopies {
 
     /** Adds that obligation for the record that this call of a constructor has made. */
     static void require(Call call, Datum.Product made) {
-        if (!isCopied(made)) {
+        if (Datums.all(made).noneMatch(it -> it instanceof Datum.Keyed || Casts.isHelper(new Val.Data(it)))) {
             return;
         }
         String canonical = Type.getMethodDescriptor(
@@ -71,19 +72,8 @@ final class RecordCopies {
                 false);
     }
 
-    private static boolean isCopied(Datum datum) {
-        return datum instanceof Datum.Keyed
-                || Casts.isHelper(new Val.Data(datum))
-                || (datum instanceof Datum.Maybe maybe && isCopied(maybe.content()))
-                || (datum instanceof Datum.Table table && isCopied(table.content()))
-                || (datum instanceof Datum.Choice choice
-                        && choice.cases().stream().anyMatch(it -> isCopied(it.content())))
-                || (datum instanceof Datum.Product product
-                        && product.components().stream().anyMatch(RecordCopies::isCopied));
-    }
-
     private static boolean callsOnlySuper(Call call, Datum.Product made) {
-        var constructor = call.machine().files.constructor(made.type(), call.descriptor());
+        var constructor = call.files().constructor(made.type(), call.descriptor());
         return Arrays.stream(constructor.method().instructions.toArray())
                 .noneMatch(it -> it instanceof MethodInsnNode called && !called.owner.equals("java/lang/Record"));
     }
@@ -96,7 +86,7 @@ final class RecordCopies {
     }
 
     private static Term equal(Call call, Datum.Product made, Val copy) {
-        if (!(copy instanceof Val.Data data && data.datum() instanceof Datum.Product product)) {
+        if (!(copy.datum() instanceof Datum.Product product)) {
             return Literal.FALSE;
         }
         List<Term> equal = new ArrayList<>();

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Path;
@@ -33,6 +34,11 @@ record Step(Activation activation, StackFrame frame, Path path, Site site) {
             }
             return computation.get();
         });
+    }
+
+    /** The class with this internal name, as the code sees it. */
+    Class<?> load(String internalName) {
+        return ClassFiles.load(internalName, activation.code.owner());
     }
 
     Call call(String name, String descriptor, List<Val> arguments) {

@@ -87,11 +87,10 @@ public final class Switches {
 
     private static Term fits(Step step, Val target, Object label) {
         if (label instanceof Type type) {
-            return Casts.isInstance(step, target, type.getInternalName());
+            return Casts.isInstance(step.machine(), target, step.load(type.getInternalName()));
         }
         if (label instanceof String name
-                && target instanceof Val.Data data
-                && data.datum() instanceof Datum.Atom atom
+                && target.datum() instanceof Datum.Atom atom
                 && atom.type().isEnum()) {
             for (Object constant : atom.type().getEnumConstants()) {
                 if (((Enum<?>) constant).name().equals(name)) {
@@ -107,7 +106,7 @@ public final class Switches {
         if (!(Numbers.term(restart) instanceof Literal start) || start.value() != 0) {
             return Terms.and(set, open);
         }
-        if (target instanceof Val.Data data && data.datum() instanceof Datum.Choice choice) {
+        if (target.datum() instanceof Datum.Choice choice) {
             long covered = choice.cases().stream()
                     .filter(each -> Arrays.stream(labels)
                             .anyMatch(label -> label instanceof Type type
@@ -117,8 +116,7 @@ public final class Switches {
                 return Literal.FALSE;
             }
         }
-        if (target instanceof Val.Data data
-                && data.datum() instanceof Datum.Atom atom
+        if (target.datum() instanceof Datum.Atom atom
                 && atom.type().isEnum()
                 && labels.length == atom.type().getEnumConstants().length) {
             return Literal.FALSE;

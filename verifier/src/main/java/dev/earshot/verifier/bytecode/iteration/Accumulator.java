@@ -58,7 +58,7 @@ final class Accumulator {
                 && atom.type() == int.class
                 && Numbers.asBool(atom.term()) != null;
         List<Var> keys = key instanceof StackFrame.Sent && key != StackFrame.Sent.CALLED
-                ? List.of(call.machine().target.receiver)
+                ? List.of(call.target().receiver)
                 : List.of();
         this.value = isBit
                 ? Val.integer(Numbers.asInt(Val.bool(symbol(Sort.BOOL, keys, Literal.TRUE))))

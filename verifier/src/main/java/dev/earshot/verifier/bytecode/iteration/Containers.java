@@ -55,8 +55,7 @@ final class Containers {
 
     private static Val copy(Call call, Class<?> type, Val source) {
         Datum.Origin origin = Datum.Origin.of(type);
-        if (Store.read(call, source) instanceof Val.Data data
-                && data.datum() instanceof Datum.Keyed keyed
+        if (Store.read(call, source).datum() instanceof Datum.Keyed keyed
                 && keyed.origin().family() == origin.family()
                 && (!origin.isSorted()
                         || (keyed.key() instanceof Datum.Atom key
@@ -136,7 +135,7 @@ final class Containers {
     private static Val unmodifiable(Call call) {
         Val content = Store.snapshot(call, call.nonNull(0));
         // the wrapper is of another class than what it wraps
-        if (content instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed) {
+        if (content.datum() instanceof Datum.Keyed keyed) {
             Datum.Origin inner = keyed.origin();
             return new Val.Data(keyed.from(new Datum.Origin(inner.family(), inner.mayCompare(), inner.sharers())));
         }
@@ -194,7 +193,7 @@ final class Containers {
         if (call.arguments().stream().anyMatch(each -> Store.read(call, each) instanceof Val.Poison)) {
             return new Val.Poison(method.getReturnType() == long.class ? 2 : 1);
         }
-        if (self instanceof Val.Data data && data.datum() instanceof Datum.Product entry) {
+        if (self.datum() instanceof Datum.Product entry) {
             return Entries.operate(call, entry);
         }
         if (self instanceof Val.Opaque view) {
@@ -202,9 +201,8 @@ final class Containers {
         }
         Class<?> family = family(call, self);
         if (family.isArray()) {
-            throw new Unreadable(
-                    call.name() + " of an array, which depends on its identity; use Arrays.equals, or a List",
-                    call.name());
+            throw call.refusal(
+                    call.name() + " of an array, which depends on its identity; use Arrays.equals, or a List");
         }
         return family == List.class ? Lists.operate(call, method) : Maps.operate(call, method);
     }
@@ -242,7 +240,7 @@ final class Containers {
     }
 
     private static Term equal(Call call, Val self, Val other) {
-        if (other.target() instanceof Val.Data data && data.datum() instanceof Datum.Nothing) {
+        if (other.target().datum() instanceof Datum.Nothing) {
             return Literal.FALSE;
         }
         if (family(call, self) != family(call, other.target()) || family(call, self) == Collection.class) {

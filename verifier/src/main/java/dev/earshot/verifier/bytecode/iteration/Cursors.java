@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode.iteration;
 
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Run;
@@ -64,9 +63,8 @@ final class Cursors {
             Sources.requireUnaffected(call.in(unused.heap), unused.source, call.heap());
             return unused.source;
         }
-        throw new Unreadable(
-                "an iterator or stream that may have been used before; make a new one, as for (M m : in) does, and test hasNext() first in a loop",
-                call.name());
+        throw call.refusal(
+                "an iterator or stream that may have been used before; make a new one, as for (M m : in) does, and test hasNext() first in a loop");
     }
 
     /** A method of an iterator. */

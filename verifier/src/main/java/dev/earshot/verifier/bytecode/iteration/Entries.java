@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode.iteration;
 
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -98,10 +97,9 @@ final class Entries {
                 return value;
             }
         }
-        throw new Unreadable(
+        throw call.refusal(
                 part < 0
                         ? call.name() + " of this entry; use getKey, getValue and put"
-                        : "an entry is used after its map has changed; keep its key and value in variables first",
-                call.name());
+                        : "an entry is used after its map has changed; keep its key and value in variables first");
     }
 }

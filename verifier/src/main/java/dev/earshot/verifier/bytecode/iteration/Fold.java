@@ -322,8 +322,7 @@ final class Fold {
             ClosedForms forms, Map<Object, Val> reachable, List<Var> unknowns, Map<Object, Val> after) {
         Map<Object, Val.Gathered> counters = new LinkedHashMap<>();
         accumulators.forEach((key, each) -> {
-            if (each.value instanceof Val.Data data
-                    && data.datum() instanceof Datum.Atom atom
+            if (each.value.datum() instanceof Datum.Atom atom
                     && atom.term().sort() == Sort.INT
                     && atom.type().isPrimitive()
                     && recurrences.stream().anyMatch(it -> it.current().equals(atom.term()) && forms.isTotal(it))) {

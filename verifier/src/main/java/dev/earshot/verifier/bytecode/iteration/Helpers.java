@@ -66,18 +66,18 @@ final class Helpers {
                     either.condition(), get(call, either.then(), field), get(call, either.otherwise(), field));
         }
         if (RoundProcess.class.isAssignableFrom(field.getType())) {
-            Target.Kind kind = call.machine().target.kind;
+            Target.Kind kind = call.target().kind;
             if (!field.isSynthetic()
                     || kind == Target.Kind.CLAIM
-                    || call.machine().model.mayBeOtherPart(field.getType())
+                    || call.model().mayBeOtherPart(field.getType())
                     || (kind == Target.Kind.UPDATE && !object.isReference())) {
                 throw new Unreadable(
                         "an object refers to a process that is not known here; make its class static, and pass what it needs",
                         field.getName());
             }
-            return call.machine().model.self();
+            return call.model().self();
         }
-        if (object instanceof Val.Data data && data.datum() instanceof Datum.Product product) {
+        if (object.datum() instanceof Datum.Product product) {
             return new Val.Data(product.components()
                     .get(ObjectClass.of(product.type()).fields().indexOf(field)));
         }

@@ -16,21 +16,14 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.EnumSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.BaseStream;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which calls iterate. Their meanings are loaded only when code uses them. */
@@ -110,16 +103,14 @@ public final class Iterations implements Loop.Iteration {
         if (owner == System.class && method.getName().equals("arraycopy")) {
             return ArrayAccess::copyInto;
         }
-        if (!owner.getName().startsWith("java.util.")) {
+        if (!owner.getName().startsWith("java.util.")
+                || owner.getSimpleName().matches("Optional.*|Objects|Comparator")) {
             return null;
         }
         if (owner == Collectors.class) {
             return Streams::collector;
         }
-        if (owner == Stream.class
-                || owner == IntStream.class
-                || owner == LongStream.class
-                || owner == StreamSupport.class) {
+        if (owner.getPackage().equals(Stream.class.getPackage())) {
             return call -> Streams.create(call, method);
         }
         return switch (owner.getSimpleName().concat(".").concat(method.getName())) {
@@ -131,11 +122,7 @@ public final class Iterations implements Loop.Iteration {
                     "BinaryOperator.minBy",
                     "BinaryOperator.maxBy" -> call -> Models.of(call, CollectionsModel.class);
             case "Collections.frequency" -> call -> Models.call(call, "frequency", call.nonNull(0), call.argument(1));
-            default ->
-                List.of(List.class, Set.class, Map.class, EnumSet.class, Collections.class, Arrays.class)
-                                .contains(owner)
-                        ? Containers.ofClass(method)
-                        : null;
+            default -> Containers.ofClass(method);
         };
     }
 
@@ -157,7 +144,7 @@ public final class Iterations implements Loop.Iteration {
                 return Cursors::operate;
             }
         }
-        Datum datum = receiver instanceof Val.Data data ? data.datum() : null;
+        Datum datum = receiver.datum();
         if (datum instanceof Datum.Table && method.getName().equals("values")) {
             return call -> new Val.Sequence(Sources.runs(call, receiver));
         }

@@ -221,8 +221,7 @@ final class Lists {
     }
 
     static boolean isIndexed(Call call, Val value) {
-        return Store.read(call, value) instanceof Val.Data data
-                && data.datum() instanceof Datum.Keyed keyed
+        return Store.read(call, value).datum() instanceof Datum.Keyed keyed
                 && keyed.origin().family() == List.class;
     }
 

@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode.iteration;
 
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.folds.Domain;
 import dev.earshot.verifier.bytecode.folds.Ranking;
 import dev.earshot.verifier.bytecode.interpretation.Call;
@@ -144,8 +143,7 @@ final class Maps {
             if (Store.roots(before, call.argument(0)).keySet().stream()
                     .anyMatch(root -> !Objects.equals(
                             before.heap().get(root), inner.heap().get(root)))) {
-                throw new Unreadable(
-                        "the function given to " + call.name() + " changes the map; use get and put", call.name());
+                throw call.refusal("the function given to " + call.name() + " changes the map; use get and put");
             }
             return result;
         }));
@@ -166,9 +164,9 @@ final class Maps {
     static Datum element(Call call, Domain domain, Function<Call, Val> code) {
         try {
             return Sequences.purely(call, domain, inner -> {
-                int refused = call.machine().refusals.mark();
+                int refused = call.refusals().mark();
                 Val result = code.apply(inner);
-                return call.machine().refusals.mark() != refused ? Keys.NOTHING : inner.datum(present(inner, result));
+                return call.refusals().mark() != refused ? Keys.NOTHING : inner.datum(present(inner, result));
             });
         } catch (Machine.NeverReturns always) {
             return Keys.NOTHING;
@@ -193,10 +191,8 @@ final class Maps {
         if ((in.origin().mayCompare() || (isStored && in.origin().type().isInterface()))
                 && in.key() instanceof Datum.Atom held
                 && Keys.pattern(held, key) instanceof Datum.Choice) {
-            throw new Unreadable(
-                    Describe.kind(key) + " is used as a key beside " + Describe.kind(held)
-                            + ", which a sorted set or map cannot compare; test its type first",
-                    call.name());
+            throw call.refusal(Describe.kind(key) + " is used as a key beside " + Describe.kind(held)
+                    + ", which a sorted set or map cannot compare; test its type first");
         }
     }
 
@@ -210,8 +206,7 @@ final class Maps {
             if (present(inner, element) instanceof Val.Data key) {
                 requireKey(
                         inner,
-                        content instanceof Val.Data data
-                                        && data.datum() instanceof Datum.Keyed in
+                        content.datum() instanceof Datum.Keyed in
                                         && !in.origin().isIndexed()
                                 ? in
                                 : Keys.empty(Set.class),

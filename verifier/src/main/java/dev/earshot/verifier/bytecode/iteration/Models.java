@@ -33,12 +33,11 @@ final class Models {
                 .filter(each -> each.getName().equals(name) && each.getParameterCount() == arguments.size())
                 .findFirst()
                 .orElseThrow(() -> unsupported(call));
-        Val result =
-                call.machine().call(call.machine().files.code(model), arguments, call.heap(), call.path(), call.site());
+        Val result = call.with(arguments).inline(call.files().code(model));
         return result == null ? Val.Poison.WORD : result;
     }
 
     static Unreadable unsupported(Call call) {
-        return new Unreadable(call.name() + " is not supported here; write a loop, as in for (M m : in)", call.name());
+        return call.refusal(call.name() + " is not supported here; write a loop, as in for (M m : in)");
     }
 }

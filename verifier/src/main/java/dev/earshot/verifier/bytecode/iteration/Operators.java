@@ -36,7 +36,7 @@ public final class Operators implements Picks.Operators {
 
     @Override
     public boolean areAvailable() {
-        return call.machine().target.received != null;
+        return call.target().received != null;
     }
 
     @Override
@@ -45,7 +45,7 @@ public final class Operators implements Picks.Operators {
             throw new Unreadable(
                     "a choice among the elements of a collection outside update; choose in update and keep the result in a field, or use anyMatch or allMatch");
         }
-        Target target = call.machine().target;
+        Target target = call.target();
         Set<Var> free = new LinkedHashSet<>(List.of(target.process.orElseThrow()));
         Stream.of(member, key, rank).forEach(term -> free.addAll(term.free()));
         boolean chooses = kind == Kind.ANY || kind == Kind.ARG_MAX;
@@ -69,7 +69,7 @@ public final class Operators implements Picks.Operators {
             }
         }
         Function function = Function.of(
-                call.machine().model.unused(name(kind)),
+                call.model().unused(name(kind)),
                 receivers.stream().map(Var::sort).toList(),
                 chooses ? variable.sort() : key.sort(),
                 Role.OPERATOR);

@@ -7,6 +7,7 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Conditionals;
+import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.bytecode.values.PartField;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -56,7 +57,7 @@ public final class Ownership {
 
     /** Gives the collections in the fields cells, at the start of {@code init} or {@code update}. */
     public void enter(Call call) {
-        isUpdate = call.machine().target.kind == Target.Kind.UPDATE;
+        isUpdate = call.target().kind == Target.Kind.UPDATE;
         new LinkedHashMap<>(call.heap()).forEach((key, value) -> {
             if (PartField.isKey(key)) {
                 call.heap().put(key, inCells(call, List.of(key), value));
@@ -66,7 +67,7 @@ public final class Ownership {
 
     /** The place is a field of the process, followed by fields of helper objects. */
     private Val inCells(Call call, List<Object> place, Val value) {
-        Datum datum = value.target() instanceof Val.Data data ? data.datum() : null;
+        Datum datum = value.target().datum();
         Val.Cell cell;
         if (datum instanceof Datum.Keyed keyed) {
             cell = Store.allocate(call, isUpdate ? (Datum.Keyed) owned(keyed) : keyed);
@@ -123,11 +124,10 @@ public final class Ownership {
                 shared.add(new Part(held.place, true));
             }
         }
-        sublists.requireAlone(call.machine().refusals);
+        sublists.requireAlone(call.refusals());
         changed.forEach((part, site) -> {
             if (shared.contains(part) && refused.add(((List<?>) part.owner).get(0))) {
-                call.machine()
-                        .refusals
+                call.refusals()
                         .add(
                                 site,
                                 new Unreadable(
@@ -176,14 +176,8 @@ public final class Ownership {
                 shared.add(part);
             }
             collect(keyed.value(), new Part(part.owner, true), canChange, loans);
-        } else if (datum instanceof Datum.Maybe maybe) {
-            collect(maybe.content(), part, canChange, loans);
-        } else if (datum instanceof Datum.Table table) {
-            collect(table.content(), part, false, loans);
-        } else if (datum instanceof Datum.Product product) {
-            product.components().forEach(each -> collect(each, part, false, loans));
-        } else if (datum instanceof Datum.Choice choice) {
-            choice.cases().forEach(each -> collect(each.content(), part, false, loans));
+        } else {
+            Datums.parts(datum).forEach(each -> collect(each, part, canChange && datum instanceof Datum.Maybe, loans));
         }
     }
 
@@ -203,7 +197,7 @@ public final class Ownership {
         roots.forEach((cell, depth) -> shown.addAll(List.of(loan(cell, false), loan(cell, depth > 0))));
         shown.remove(Datum.Origin.FOREIGN);
         // messages and outputs are copied
-        if (List.of(Target.Kind.INIT, Target.Kind.UPDATE).contains(call.machine().target.kind)) {
+        if (List.of(Target.Kind.INIT, Target.Kind.UPDATE).contains(call.target().kind)) {
             marks.add(new Sublists.Mark(call.site(), shown, isLocal));
         }
         return marks;

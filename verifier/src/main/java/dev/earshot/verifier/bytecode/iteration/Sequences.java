@@ -119,9 +119,8 @@ final class Sequences {
         Map<Object, Val> heap = new LinkedHashMap<>(call.heap());
         T result = code.apply(call.in(heap).on(path.when(domain.member())));
         if (!heap.entrySet().containsAll(call.heap().entrySet())) {
-            throw new Unreadable(
-                    "a function in a stream or a comparator changes an object; change it in forEach or in a loop",
-                    call.name());
+            throw call.refusal(
+                    "a function in a stream or a comparator changes an object; change it in forEach or in a loop");
         }
         return result;
     }
@@ -253,7 +252,7 @@ final class Sequences {
         if (domain.isOfProcesses()
                 && !keys.isEmpty()
                 && keys.get(0).term().equals(Numbers.term(run.element()))
-                && call.machine().target.received != null) {
+                && call.target().received != null) {
             Term rank = keys.get(0).descending() ? Terms.sub(size, index) : Terms.add(index, Terms.integer(1));
             return Substitutions.map(run.element(), key -> Operators.picks(call).smallest(domain, key, rank));
         }
@@ -269,8 +268,7 @@ final class Sequences {
         List<Run> kept = new ArrayList<>();
         for (Run run : runs) {
             if (!run.domain().isOrdered()) {
-                throw new Unreadable(
-                        call.name() + " depends on the order of a hash table; sort the elements first", call.name());
+                throw call.refusal(call.name() + " depends on the order of a hash table; sort the elements first");
             }
             kept.add(run.where(test.apply(Terms.add(
                     count(call, runs.subList(0, kept.size())), run.domain().index()))));
@@ -286,7 +284,7 @@ final class Sequences {
         Run run = merged(runs).apart();
         Domain domain = run.domain();
         Domain.Restated other = domain.another();
-        int refused = call.machine().refusals.mark();
+        int refused = call.refusals().mark();
         Val sign;
         try {
             sign = purely(
@@ -304,14 +302,13 @@ final class Sequences {
         } catch (Machine.NeverReturns always) {
             return runs;
         }
-        if (sign instanceof Val.Poison || call.machine().refusals.mark() != refused) {
+        if (sign instanceof Val.Poison || call.refusals().mark() != refused) {
             return runs;
         }
         List<Ranking.Key> keys = ClosedForms.sortKeys(
                         domain, other, Numbers.test(sign, IntComparison.LT, 0), Numbers.test(sign, IntComparison.GT, 0))
-                .orElseThrow(() -> new Unreadable(
-                        "a comparator that does not compare keys; use Comparator.comparing and thenComparing",
-                        call.name()));
+                .orElseThrow(() -> call.refusal(
+                        "a comparator that does not compare keys; use Comparator.comparing and thenComparing"));
         return List.of(new Run(domain.ordered(domain.order().sortedBy(keys)), run.element()));
     }
 

@@ -41,13 +41,13 @@ final class Sources {
             return lazy.runs(call);
         }
         if (source instanceof Val.Mailbox mailbox) {
-            Target.Received received = call.machine().target.received;
+            Target.Received received = call.target().received;
             Term member = received.from(mailbox, process);
             return member.equals(Literal.FALSE)
                     ? List.of()
                     : List.of(new Run(Domain.ofProcesses(process, member), received.message(process)));
         }
-        Datum datum = source instanceof Val.Data data ? data.datum() : null;
+        Datum datum = source.datum();
         if (datum instanceof Datum.Members set) {
             return List.of(new Run(
                     Domain.ofProcesses(process, Rewriting.substitute(set.body(), set.element(), process)),
@@ -64,7 +64,7 @@ final class Sources {
         List<Run> runs = Containers.runs(call, source);
         for (Run run : runs) {
             if (run.element() instanceof Val.Clash clash) {
-                throw new Unreadable(clash.message(), call.name());
+                throw call.refusal(clash.message());
             }
         }
         return runs;

@@ -42,7 +42,7 @@ final class Store {
     /** What the reference refers to; any other value as it is. */
     static Val read(Call call, Val value) {
         if (value instanceof Val.Clash clash) {
-            throw new Unreadable(clash.message(), call.name());
+            throw call.refusal(clash.message());
         }
         if (value instanceof Val.Cell cell && Helpers.isOne(cell)) {
             ownership(call).lend(cell, 0);
@@ -87,12 +87,11 @@ final class Store {
 
     static Datum.Keyed keyed(Call call, Val reference) {
         Val content = Lists.asData(call, read(call, reference));
-        if (content.target() instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed) {
+        if (content.target().datum() instanceof Datum.Keyed keyed) {
             return keyed;
         }
-        throw new Unreadable(
-                "a collection or array that other code can change, or that holds no data; use a field of the process, or a constant from List.of",
-                call.name());
+        throw call.refusal(
+                "a collection or array that other code can change, or that holds no data; use a field of the process, or a constant from List.of");
     }
 
     /** The value of an entry; a reference to it if it is a collection. */
@@ -176,9 +175,8 @@ final class Store {
                 && isOwned(held(call, cell))
                 && ownership(call).mayChange(cell, depth, call.site())) {
             if (call.path().lambdas() != cell.made().lambdas()) {
-                throw new Unreadable(
-                        "a lambda that is applied to several elements changes a collection; change it in forEach or in a loop",
-                        call.name());
+                throw call.refusal(
+                        "a lambda that is applied to several elements changes a collection; change it in forEach or in a loop");
             }
             Val old = held(call, cell);
             Val now = old instanceof Val.Sequence
@@ -186,12 +184,12 @@ final class Store {
                     : new Val.Data(keyed(call, content).from(keyed(call, old).origin()));
             call.heap().put(cell, Conditionals.join(guard, now, old));
         } else {
-            throw new Unreadable(SHARED, call.name());
+            throw call.refusal(SHARED);
         }
     }
 
     private static boolean isOwned(Val content) {
-        return !(content instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed)
+        return !(content.datum() instanceof Datum.Keyed keyed)
                 || keyed.origin().sharers().isEmpty();
     }
 
@@ -211,8 +209,7 @@ final class Store {
             Views.spoil(call, value, null);
             leaves(value, leaf -> {
                 if (leaf instanceof Val.Cell cell
-                        && read(call, cell) instanceof Val.Data data
-                        && data.datum() instanceof Datum.Keyed keyed
+                        && read(call, cell).datum() instanceof Datum.Keyed keyed
                         && !(Datum.target(keyed.value()) instanceof Datum.Keyed)) {
                     seen.put(cell, immutable(keyed));
                 }
@@ -291,7 +288,7 @@ final class Store {
         if (value instanceof Val.Opaque view
                 && view.content() instanceof Maps.View of
                 && of.part().equals("keySet")
-                && call.machine().target.kind == Target.Kind.SEND) {
+                && call.target().kind == Target.Kind.SEND) {
             return new Val.Data(lent(Maps.asSet(call, value), lend(call, of.map(), 0)));
         }
         if (value instanceof Val.Either either) {

@@ -103,15 +103,16 @@ final class Streams {
                         Iterable.class, now -> Sequences.concat(Sources.runs(now, first), Sources.runs(now, second)));
             }
             case "range", "rangeClosed" ->
-                new Val.Sequence(Intervals.of(
-                                call.term(0, Sort.INT),
-                                Terms.add(
-                                        call.term(1, Sort.INT),
-                                        Terms.integer(call.name().equals("range") ? 0 : 1)))
-                        .filter(runs -> method.getDeclaringClass() == IntStream.class)
-                        .orElseThrow(() -> new Unreadable(
-                                "a range whose length is neither a small constant nor at most n(); filter IntStream.range(0, n())",
-                                call.name())));
+                new Val.Sequence(
+                        Intervals.of(
+                                        call.term(0, Sort.INT),
+                                        Terms.add(
+                                                call.term(1, Sort.INT),
+                                                Terms.integer(call.name().equals("range") ? 0 : 1)))
+                                .filter(runs -> method.getDeclaringClass() == IntStream.class)
+                                .orElseThrow(
+                                        () -> call.refusal(
+                                                "a range whose length is neither a small constant nor at most n(); filter IntStream.range(0, n())")));
             default -> throw Models.unsupported(call);
         };
         return Cursors.open(call, method.getReturnType(), source);
@@ -204,11 +205,11 @@ final class Streams {
      */
     private Val consume() {
         Call before = call.in(new LinkedHashMap<>(call.heap()));
-        int refused = call.machine().refusals.mark();
+        int refused = call.refusals().mark();
         List<Val.Cell> written = Views.written(call);
         int earlier = written.size();
         Val result = terminal(call.name(), iterable());
-        if (call.machine().refusals.mark() == refused) {
+        if (call.refusals().mark() == refused) {
             Map<Object, Val> untouched = new LinkedHashMap<>(call.heap());
             written.subList(earlier, written.size()).forEach(untouched::remove);
             Sources.requireUnaffected(before, source, untouched);
@@ -243,7 +244,7 @@ final class Streams {
                         ? runs
                         : change.apply(call.in(now.heap()).on(now.path()), runs);
             } catch (Unreadable problem) {
-                call.machine().refusals.add(call.site(), problem);
+                call.refusals().add(call.site(), problem);
                 return List.of(Run.of(Literal.TRUE, Val.Poison.WORD));
             }
         };

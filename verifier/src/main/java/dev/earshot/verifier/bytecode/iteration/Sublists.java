@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.iteration;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,13 +45,10 @@ final class Sublists {
             // two positions stand for all elements
             holds(List.of(position, 0), keyed.value());
             holds(List.of(position, 1), keyed.value());
-        } else if (datum instanceof Datum.Maybe maybe) {
-            holds(position, maybe.content());
-        } else if (datum instanceof Datum.Choice choice) {
-            choice.cases().forEach(each -> holds(position, each.content()));
-        } else if (datum instanceof Datum.Product product) {
-            for (int i = 0; i < product.components().size(); i++) {
-                holds(List.of(position, i), product.components().get(i));
+        } else {
+            List<Datum> parts = Datums.parts(datum);
+            for (int i = 0; i < parts.size(); i++) {
+                holds(datum instanceof Datum.Product ? List.of(position, i) : position, parts.get(i));
             }
         }
     }

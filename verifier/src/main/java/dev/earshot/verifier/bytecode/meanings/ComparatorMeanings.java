@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode.meanings;
 
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
@@ -9,6 +8,7 @@ import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
@@ -23,51 +23,30 @@ final class ComparatorMeanings {
         table.add(comparator, "naturalOrder()", call -> order(natural));
         table.add(comparator, "reverseOrder()", call -> order(new ComparatorKey.Reversed(natural)));
         table.add(Collections.class, "reverseOrder()", call -> order(new ComparatorKey.Reversed(natural)));
-        table.add(
-                comparator,
-                "comparing(Function)",
-                call -> order(new ComparatorKey.By(Function.class, call.argument(0), natural)));
-        table.add(
-                comparator,
-                "comparing(Function, Comparator)",
-                call -> order(new ComparatorKey.By(Function.class, call.argument(0), ordering(call, 1))));
-        table.add(
-                comparator,
-                "comparingInt(ToIntFunction)",
-                call -> order(new ComparatorKey.By(ToIntFunction.class, call.argument(0), natural)));
-        table.add(
-                comparator,
-                "comparingLong(ToLongFunction)",
-                call -> order(new ComparatorKey.By(ToLongFunction.class, call.argument(0), natural)));
-        table.add(
-                comparator,
-                "thenComparingLong(ToLongFunction)",
-                call -> order(new ComparatorKey.Then(
-                        ordering(call, 0), new ComparatorKey.By(ToLongFunction.class, call.argument(1), natural))));
+        Map.<String, Class<?>>of("", Function.class, "Int", ToIntFunction.class, "Long", ToLongFunction.class)
+                .forEach((kind, function) -> {
+                    String rest = kind + "(" + function.getSimpleName() + ")";
+                    table.add(comparator, "comparing" + rest, call -> order(by(call, function, 0)));
+                    table.add(comparator, "thenComparing" + rest, call -> then(call, by(call, function, 1)));
+                });
+        table.add(comparator, "comparing(Function, Comparator)", call -> order(by(call, Function.class, 0)));
+        table.add(comparator, "thenComparing(Function, Comparator)", call -> then(call, by(call, Function.class, 1)));
+        table.add(comparator, "thenComparing(Comparator)", call -> then(call, ordering(call, 1)));
         table.add(comparator, "reversed()", call -> order(new ComparatorKey.Reversed(ordering(call, 0))));
-        table.add(
-                comparator,
-                "thenComparing(Comparator)",
-                call -> order(new ComparatorKey.Then(ordering(call, 0), ordering(call, 1))));
-        table.add(
-                comparator,
-                "thenComparing(Function)",
-                call -> order(new ComparatorKey.Then(
-                        ordering(call, 0), new ComparatorKey.By(Function.class, call.argument(1), natural))));
-        table.add(
-                comparator,
-                "thenComparing(Function, Comparator)",
-                call -> order(new ComparatorKey.Then(
-                        ordering(call, 0), new ComparatorKey.By(Function.class, call.argument(1), ordering(call, 2)))));
-        table.add(
-                comparator,
-                "thenComparingInt(ToIntFunction)",
-                call -> order(new ComparatorKey.Then(
-                        ordering(call, 0), new ComparatorKey.By(ToIntFunction.class, call.argument(1), natural))));
         table.add(
                 comparator,
                 "compare(Object, Object)",
                 call -> Equality.compared(call, ordering(call, 0), call.argument(1), call.argument(2)));
+    }
+
+    /** The order by the key that is this argument, which the next argument compares if there is one. */
+    private static ComparatorKey by(Call call, Class<?> function, int key) {
+        ComparatorKey order = key + 1 < call.arguments().size() ? ordering(call, key + 1) : new ComparatorKey.Natural();
+        return new ComparatorKey.By(function, call.argument(key), order);
+    }
+
+    private static Val then(Call call, ComparatorKey second) {
+        return order(new ComparatorKey.Then(ordering(call, 0), second));
     }
 
     private static Val order(ComparatorKey ordering) {
@@ -81,9 +60,7 @@ final class ComparatorMeanings {
         if (call.argument(index) instanceof Val.Lambda lambda) {
             return new ComparatorKey.Written(lambda);
         }
-        throw new Unreadable(
-                "a comparator that is " + Describe.kind(call.argument(index))
-                        + "; use Comparator.comparing, thenComparing, reversed, naturalOrder",
-                call.name());
+        throw call.refusal("a comparator that is " + Describe.kind(call.argument(index))
+                + "; use Comparator.comparing, thenComparing, reversed, naturalOrder");
     }
 }

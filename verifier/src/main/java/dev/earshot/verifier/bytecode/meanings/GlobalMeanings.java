@@ -2,11 +2,9 @@ package dev.earshot.verifier.bytecode.meanings;
 
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.Global;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
-import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
@@ -80,7 +78,7 @@ final class GlobalMeanings {
         if (call.argument(0) instanceof Val.Global global) {
             return global.view();
         }
-        throw new Unreadable(call.name() + "() of " + Describe.kind(call.argument(0)), call.name());
+        throw call.refusalOf(call.argument(0));
     }
 
     /**
@@ -181,8 +179,7 @@ final class GlobalMeanings {
 
     private static Val existsConstant(Call call) {
         if (!(call.argument(1) instanceof Val.Live live && live.object() instanceof Class<?> type && type.isEnum())) {
-            throw new Unreadable(
-                    "existsValue of a class that is not known to be one enum; name it, as in Vote.class", call.name());
+            throw call.refusal("existsValue of a class that is not known to be one enum; name it, as in Vote.class");
         }
         List<Term> cases = new ArrayList<>();
         for (Object constant : type.getEnumConstants()) {
@@ -198,23 +195,19 @@ final class GlobalMeanings {
     /** The process of an argument of {@code heard}, which must be allowed here. */
     private static Term pid(Call call, int index) {
         if (!view(call).hearing()) {
-            throw new Unreadable(
-                    call.name()
-                            + " where the heard-of sets are not known; it is for assumptions, the conditions of good"
-                            + " phases, and the earlier state of a step",
-                    call.name());
+            throw call.refusal(call.name()
+                    + " where the heard-of sets are not known; it is for assumptions, the conditions of good"
+                    + " phases, and the earlier state of a step");
         }
         return process(call, index).pid();
     }
 
     /** The process of an argument of {@code safelyHeard}, where messages may be altered. */
     private static Term alterable(Call call, int index) {
-        if (!call.machine().model.isAltered()) {
-            throw new Unreadable(
-                    call.name()
-                            + " asks which messages arrived as they were sent, and no assumption says how messages may be"
-                            + " altered: assume a predicate of ValueFaults",
-                    call.name());
+        if (!call.model().isAltered()) {
+            throw call.refusal(call.name()
+                    + " asks which messages arrived as they were sent, and no assumption says how messages may be"
+                    + " altered: assume a predicate of ValueFaults");
         }
         return pid(call, index);
     }
@@ -223,7 +216,7 @@ final class GlobalMeanings {
         if (call.nonNull(index) instanceof Val.Process process) {
             return process;
         }
-        throw new Unreadable(call.name() + " of " + Describe.kind(call.argument(index)), call.name());
+        throw call.refusalOf(call.argument(index));
     }
 
     private static Val alive(Call call) {

@@ -26,7 +26,7 @@ final class Joining {
 
     /** The meaning of {@link Joint#join}. */
     static Val join(Call call) {
-        if (!(call.argument(0) instanceof Val.Process whole) || !call.machine().target.inConstructor) {
+        if (!(call.argument(0) instanceof Val.Process whole) || !call.target().inConstructor) {
             throw new Unreadable("parts are joined outside the constructor of their sequence");
         }
         if (!isConstant(call.argument(2))) {
@@ -40,7 +40,7 @@ final class Joining {
     }
 
     private static void build(Call call, Val.Process whole, Side side, Val made) {
-        Model model = call.machine().model;
+        Model model = call.model();
         Part part = model.part(whole.view()).part(side);
         if (isConstant(made)) {
             model.asInSample(part, call.heap());
@@ -61,13 +61,7 @@ final class Joining {
         arguments.add(0, new Val.Process(whole.pid(), whole.view().of(part)));
         model.setSelf(arguments.get(0));
         try {
-            call.machine()
-                    .call(
-                            call.machine().files.constructor(part.type(), canonical),
-                            arguments,
-                            call.heap(),
-                            call.path(),
-                            call.site());
+            call.with(arguments).inline(call.files().constructor(part.type(), canonical));
         } finally {
             model.setSelf(self);
         }

@@ -5,7 +5,6 @@ import dev.earshot.specs.IntTerm;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Pid;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
@@ -98,7 +97,7 @@ final class MailboxMeanings {
         table.add(
                 Outbox.class,
                 "send(Pid, Object)",
-                call -> send(call, Terms.eq(call.term(1, Sort.PID), call.machine().target.receiver), call.argument(2)));
+                call -> send(call, Terms.eq(call.term(1, Sort.PID), call.target().receiver), call.argument(2)));
         table.add(Outbox.class, "sendEach(Term)", MailboxMeanings::sendEach);
     }
 
@@ -111,15 +110,15 @@ final class MailboxMeanings {
         if (call.argument(0) instanceof Val.Mailbox mailbox) {
             return mailbox;
         }
-        throw new Unreadable(call.name() + "() of " + Describe.kind(call.argument(0)), call.name());
+        throw call.refusalOf(call.argument(0));
     }
 
     private static Term from(Call call, Term q) {
-        return call.machine().target.received.from(mailbox(call), q);
+        return call.target().received.from(mailbox(call), q);
     }
 
     private static Val message(Call call, Term q) {
-        return call.machine().target.received.message(q);
+        return call.target().received.message(q);
     }
 
     /** The messages of which the condition holds; it is asked of each. */
@@ -144,7 +143,7 @@ final class MailboxMeanings {
             return read;
         }
         if (!(call.datum(read) instanceof Datum.Members members)) {
-            throw new Unreadable(call.name() + " of " + Describe.kind(read), call.name());
+            throw call.refusalOf(read);
         }
         return set(process -> {
             Term contains = Rewriting.substitute(members.body(), members.element(), process);
@@ -271,7 +270,7 @@ final class MailboxMeanings {
 
     private static Term extreme(Call call, MailboxOperator.Kind kind, String name, Datum.Atom key, Var q) {
         Term result = operator(call, kind, name, key.term(), q);
-        call.machine().model.ranges().tell((Function) ((Apply) result).symbol(), (Class<?>) key.type());
+        call.model().ranges().tell((Function) ((Apply) result).symbol(), (Class<?>) key.type());
         return result;
     }
 
@@ -287,7 +286,7 @@ final class MailboxMeanings {
         }
         Datum.Atom atom = ordered(call, key);
         Term result = operator(call, MailboxOperator.Kind.SMALLEST, "smallest", from(call, q), atom.term(), rank, q);
-        call.machine().model.ranges().tell((Function) ((Apply) result).symbol(), (Class<?>) atom.type());
+        call.model().ranges().tell((Function) ((Apply) result).symbol(), (Class<?>) atom.type());
         return Val.of(result, atom.type());
     }
 
@@ -300,10 +299,8 @@ final class MailboxMeanings {
         String instead = call.name().equals("smallestMostOften")
                 ? "let the round send one"
                 : call.name().equals("maxBy") ? "let the second key be one" : "give it a function that reads one";
-        throw new Unreadable(
-                call.name() + " compares " + Describe.kind(datum)
-                        + "; only numbers, enums and values have an order here: " + instead,
-                call.name());
+        throw call.refusal(call.name() + " compares " + Describe.kind(datum)
+                + "; only numbers, enums and values have an order here: " + instead);
     }
 
     private static Term operator(Call call, MailboxOperator.Kind kind, String name, Term key, Var q) {
@@ -316,7 +313,7 @@ final class MailboxMeanings {
      */
     private static Term operator(
             Call call, MailboxOperator.Kind kind, String name, Term member, Term key, Term rank, Var q) {
-        Target target = call.machine().target;
+        Target target = call.target();
         Set<Var> free = new LinkedHashSet<>(List.of(target.process.orElseThrow()));
         free.addAll(member.free());
         free.addAll(key.free());
@@ -336,7 +333,7 @@ final class MailboxMeanings {
         }
         List<Sort> sorts = receivers.stream().map(Var::sort).toList();
         Sort result = chooses ? Sort.PID : key.sort();
-        Function function = Function.of(call.machine().model.unused(name), sorts, result, Role.OPERATOR);
+        Function function = Function.of(call.model().unused(name), sorts, result, Role.OPERATOR);
         MailboxOperator operator = new MailboxOperator(kind, function, receivers, q, member, key, rank);
         target.operators.add(operator);
         return operator.result();
@@ -351,7 +348,7 @@ final class MailboxMeanings {
     }
 
     private static Val sendEach(Call call) {
-        Target target = call.machine().target;
+        Target target = call.target();
         Path each = call.path().each(target.receiver, Literal.TRUE, true);
         Val message =
                 call.applied(dev.earshot.specs.Term.class, call.argument(1), each, Val.of(target.receiver, Pid.class));
@@ -364,15 +361,14 @@ final class MailboxMeanings {
 
     private static Val sent(Call call, Term addressed, Datum message) {
         if (call.path().isInLambda()) {
-            throw new Unreadable(
-                    "a send in a lambda that goes through several elements; use sendEach(q -> …)", call.name());
+            throw call.refusal("a send in a lambda that goes through several elements; use sendEach(q -> …)");
         }
         Map<Object, Val> heap = call.heap();
         Term earlier = Numbers.term(heap.get(StackFrame.Sent.ADDRESSED));
         boolean isToAll = addressed == Literal.TRUE;
         Term repeats = isToAll
                 ? Numbers.term(heap.get(StackFrame.Sent.CALLED))
-                : Rewriting.substitute(earlier, call.machine().target.receiver, call.term(1, Sort.PID));
+                : Rewriting.substitute(earlier, call.target().receiver, call.term(1, Sort.PID));
         call.require(
                 Terms.not(repeats),
                 "nothing was sent " + (isToAll ? "" : "to that process ") + "before in this round where " + call.name()

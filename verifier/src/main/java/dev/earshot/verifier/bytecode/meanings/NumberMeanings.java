@@ -77,11 +77,10 @@ final class NumberMeanings {
                 Term b = call.term(1, Sort.INT);
                 return kept(call, Terms.add(a, b), a, b);
             });
-            table.add(owner, "compare" + two, call -> {
-                Term a = call.term(0, Sort.INT);
-                Term b = call.term(1, Sort.INT);
-                return Numbers.comparison(Terms.lt(a, b), Terms.eq(a, b), Terms.lt(b, a), true);
-            });
+            table.add(
+                    owner,
+                    "compare" + two,
+                    call -> Numbers.comparison(call.term(0, Sort.INT), call.term(1, Sort.INT), true));
         }
     }
 

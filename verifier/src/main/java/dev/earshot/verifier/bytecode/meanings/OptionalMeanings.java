@@ -1,11 +1,9 @@
 package dev.earshot.verifier.bytecode.meanings;
 
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Alternatives;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.values.Conditionals;
-import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
@@ -89,7 +87,7 @@ final class OptionalMeanings {
         if (call.datum(value) instanceof Datum.Maybe maybe && maybe.optional()) {
             return maybe;
         }
-        throw new Unreadable(call.name() + " of " + Describe.kind(value), call.name());
+        throw call.refusalOf(value);
     }
 
     private static Val get(Call call) {

@@ -7,7 +7,7 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.values.Conditionals;
-import dev.earshot.verifier.bytecode.values.Describe;
+import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
@@ -66,30 +66,19 @@ final class PidMapMeanings {
     /** What is put into a map: not null, and without variables of its own, which that of the map could be taken for. */
     private static Datum content(Call call, Val value) {
         Datum datum = call.datum(call.machine().dereference(value, "PidMap." + call.name(), call));
-        if (!isFlat(datum)) {
-            throw new Unreadable(
-                    "a PidMap that holds sets or maps of processes; keep numbers, enums, values, options or records in it",
-                    call.name());
+        if (Datums.all(datum)
+                .anyMatch(
+                        it -> it instanceof Datum.Keyed || it instanceof Datum.Table || it instanceof Datum.Members)) {
+            throw call.refusal(
+                    "a PidMap that holds sets or maps of processes; keep numbers, enums, values, options or records in it");
         }
         return datum;
-    }
-
-    private static boolean isFlat(Datum datum) {
-        if (datum instanceof Datum.Product product) {
-            return product.components().stream().allMatch(PidMapMeanings::isFlat);
-        }
-        if (datum instanceof Datum.Choice choice) {
-            return choice.cases().stream().allMatch(each -> isFlat(each.content()));
-        }
-        return datum instanceof Datum.Maybe maybe
-                ? isFlat(maybe.content())
-                : datum instanceof Datum.Atom || datum instanceof Datum.Nothing;
     }
 
     private static Datum.Table map(Call call) {
         if (call.datum(0) instanceof Datum.Table map) {
             return map;
         }
-        throw new Unreadable(call.name() + " of " + Describe.kind(call.argument(0)), call.name());
+        throw call.refusalOf(call.argument(0));
     }
 }

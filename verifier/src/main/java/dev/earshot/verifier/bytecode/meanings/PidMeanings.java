@@ -5,7 +5,6 @@ import dev.earshot.specs.PidSet;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
-import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Apply;
@@ -97,7 +96,7 @@ final class PidMeanings {
         if (call.datum(index) instanceof Datum.Members members) {
             return members;
         }
-        throw new Unreadable(call.name() + " of " + Describe.kind(call.argument(index)), call.name());
+        throw call.refusalOf(call.argument(index));
     }
 
     private static Val all(Literal body) {

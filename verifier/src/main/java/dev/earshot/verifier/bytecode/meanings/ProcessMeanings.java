@@ -7,7 +7,6 @@ import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Target;
-import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
 import dev.earshot.verifier.formula.Function;
@@ -44,14 +43,14 @@ final class ProcessMeanings {
 
     /** One constant for each round. */
     private static Val commonCoin(Call call) {
-        Target target = call.machine().target;
+        Target target = call.target();
         if (target.kind != Target.Kind.UPDATE) {
             throw new Unreadable(
                     "commonCoin() outside update; ask it in update and keep the outcome in a field", "commonCoin");
         }
         if (target.commonCoin == null) {
             target.commonCoin = new Coin(
-                    Function.of(call.machine().model.unused("commonCoin"), List.of(), Sort.BOOL, Role.ENVIRONMENT),
+                    Function.of(call.model().unused("commonCoin"), List.of(), Sort.BOOL, Role.ENVIRONMENT),
                     Literal.TRUE,
                     call.site().visible().place());
         }
@@ -61,11 +60,9 @@ final class ProcessMeanings {
     /** Adds a method that throws until the process has its place in a group. */
     private static void addOfGroup(Meaning.Table table, String method, Meaning meaning) {
         table.add(RoundProcess.class, method, call -> {
-            if (call.machine().target.inConstructor) {
-                throw new Unreadable(
-                        call.name()
-                                + "() in a constructor or a field initialiser, where there is no group yet; move it into init",
-                        call.name());
+            if (call.target().inConstructor) {
+                throw call.refusal(call.name()
+                        + "() in a constructor or a field initialiser, where there is no group yet; move it into init");
             }
             return meaning.of(call);
         });
@@ -83,12 +80,12 @@ final class ProcessMeanings {
         if (call.argument(0) instanceof Val.Process process) {
             return process;
         }
-        throw new Unreadable(call.name() + "() of " + Describe.kind(call.argument(0)), call.name());
+        throw call.refusalOf(call.argument(0));
     }
 
     static Term phase(Call call, View view) {
         if (view.phase() == null) {
-            throw new Unreadable(call.name() + "() where there is no phase yet; use it from init on", call.name());
+            throw call.refusal(call.name() + "() where there is no phase yet; use it from init on");
         }
         return isFixed(call, view)
                 ? Terms.integer(view.part().order().phase(view.part().round(view.round())))
@@ -98,7 +95,7 @@ final class ProcessMeanings {
     /** Whether it is of a part whose round follows from the place alone: in the opening, or after it has stopped. */
     private static boolean isFixed(Call call, View view) {
         return view.part() != null
-                && (view.round() < call.machine().model.order().opening()
+                && (view.round() < call.model().order().opening()
                         || view.round() >= view.part().end());
     }
 
@@ -106,16 +103,16 @@ final class ProcessMeanings {
         if (view.phase() == null) {
             throw new Unreadable("round() where there is no round yet; use it from init on", "round");
         }
-        int own = call.machine().model.part(view).round(view.round());
+        int own = call.model().part(view).round(view.round());
         if (isFixed(call, view)) {
             return Terms.integer(own);
         }
-        int perPhase = call.machine().model.order().perPhase();
+        int perPhase = call.model().order().perPhase();
         return Terms.add(Terms.mul(perPhase, view.phase()), Terms.integer(own));
     }
 
     private static Val toss(Call call) {
-        Target target = call.machine().target;
+        Target target = call.target();
         if (target.kind != Target.Kind.UPDATE && target.kind != Target.Kind.INIT || target.inConstructor) {
             throw new Unreadable(
                     "coin() outside init and update; toss it in update and keep the outcome in a field", "coin");
@@ -124,8 +121,7 @@ final class ProcessMeanings {
             throw new Unreadable(
                     "coin() in a lambda or loop that goes through several elements; toss once, before", "coin");
         }
-        Function function =
-                Function.of(call.machine().model.unused("coin"), List.of(Sort.PID), Sort.BOOL, Role.ENVIRONMENT);
+        Function function = Function.of(call.model().unused("coin"), List.of(Sort.PID), Sort.BOOL, Role.ENVIRONMENT);
         Term when = Terms.not(call.path().imply(Terms.not(Literal.TRUE)));
         Target.requireSame(when, "a toss of the coin");
         target.coins.add(new Coin(function, when, call.site().visible().place()));

@@ -75,13 +75,7 @@ final class ScalarMeanings {
                 .filter(each -> each.getName().equals(name)
                         && List.of(each.getParameterTypes()).equals(parameters))
                 .findFirst()
-                .<Meaning>map(model -> call -> call.machine()
-                        .call(
-                                call.machine().files.code(model),
-                                call.arguments(),
-                                call.heap(),
-                                call.path(),
-                                call.site()))
+                .<Meaning>map(model -> call -> call.inline(call.files().code(model)))
                 .orElse(null);
     }
 

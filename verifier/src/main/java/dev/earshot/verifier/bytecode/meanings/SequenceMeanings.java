@@ -15,6 +15,7 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Tense;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -51,12 +52,11 @@ final class SequenceMeanings {
     }
 
     private static Val.Process process(Call call) {
-        if (call.argument(0) instanceof Val.Process process && !call.machine().target.inConstructor) {
+        if (call.argument(0) instanceof Val.Process process && !call.target().inConstructor) {
             return process;
         }
-        throw new Unreadable(
-                call.name() + "() in a constructor, or of an unknown process; use it in output() or a claim",
-                call.name());
+        throw call.refusal(
+                call.name() + "() in a constructor, or of an unknown process; use it in output() or a claim");
     }
 
     private static View state(Call call) {
@@ -64,12 +64,10 @@ final class SequenceMeanings {
     }
 
     private static Part sequence(Call call, View view) {
-        Part whole = call.machine().model.part(view);
+        Part whole = call.model().part(view);
         if (!whole.isSequence()) {
-            throw new Unreadable(
-                    call.name() + "() of " + whole.type().getSimpleName()
-                            + ", which has no parts; use it on a Sequence",
-                    call.name());
+            throw call.refusal(call.name() + "() of " + whole.type().getSimpleName()
+                    + ", which has no parts; use it on a Sequence");
         }
         return whole;
     }
@@ -90,13 +88,9 @@ final class SequenceMeanings {
         Val self = machine.model.self();
         machine.model.setSelf(part);
         try {
-            return machine.call(
-                    machine.files.code(machine.files.selected(
-                            machine.model.part(part.view()).type(), call.name(), descriptor)),
-                    arguments,
-                    call.heap(),
-                    call.path(),
-                    call.site());
+            Method method =
+                    call.files().selected(machine.model.part(part.view()).type(), call.name(), descriptor);
+            return call.with(arguments).inline(call.files().code(method));
         } finally {
             machine.model.setSelf(self);
         }
@@ -104,15 +98,14 @@ final class SequenceMeanings {
 
     private static Val started(Call call) {
         View view = inner(call, state(call), Side.SECOND);
-        Model.Started start = call.machine().model.started().get(view.part());
+        Model.Started start = call.model().started().get(view.part());
         if (start == null
                 || view.moment() != Tense.NOW
                 || view.round() < view.part().start()) {
             throw new Unreadable("the initial state of the second part is not known here");
         }
         for (Definedness each : start.defined()) {
-            call.machine()
-                    .target
+            call.target()
                     .defined
                     .add(new Definedness(
                             each.kind(),

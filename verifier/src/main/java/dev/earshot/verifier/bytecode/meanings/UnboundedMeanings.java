@@ -25,11 +25,7 @@ final class UnboundedMeanings {
         table.add(type, "multiply" + OTHER, call -> computed(call, Terms::mul));
         table.add(type, "min" + OTHER, call -> computed(call, (a, b) -> Terms.ite(Terms.le(a, b), a, b)));
         table.add(type, "max" + OTHER, call -> computed(call, (a, b) -> Terms.ite(Terms.le(a, b), b, a)));
-        table.add(type, "signum()", call -> {
-            Term a = call.term(0, Sort.INT);
-            Term zero = Terms.integer(0);
-            return Numbers.comparison(Terms.lt(a, zero), Terms.eq(a, zero), Terms.lt(zero, a), false);
-        });
+        table.add(type, "signum()", call -> Numbers.comparison(call.term(0, Sort.INT), Terms.integer(0), false));
     }
 
     private static Val computed(Call call, BinaryOperator<Term> operation) {

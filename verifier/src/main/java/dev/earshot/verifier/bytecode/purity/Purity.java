@@ -30,7 +30,6 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
-import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
@@ -61,7 +60,15 @@ public final class Purity {
     private boolean compares;
     private Site site;
 
-    private Purity(
+    /**
+     * For one method of an object.
+     *
+     * @param isState whether a field is one of the state, which holds data
+     * @param process the class of the processes
+     * @param root the class of the object on which the method is called
+     * @param what what refusals call the method
+     */
+    public Purity(
             ClassFiles files,
             Refusals refusals,
             Predicate<Field> isState,
@@ -76,37 +83,21 @@ public final class Purity {
         this.what = what;
         this.receivers = new Receivers(files, process, root);
         this.known = new KnownClasses(receivers, process, root);
+        meets(process);
+        meets(root);
     }
 
-    /**
-     * Refuses a method that may change something.
-     *
-     * @param isState whether a field is one of the state, which holds data
-     * @param process the class of the processes
-     * @param type the class of the object on which the method is called
-     * @param what what refusals call the method
-     */
-    public static void require(
-            ClassFiles files,
-            Refusals refusals,
-            Predicate<Field> isState,
-            Class<?> process,
-            Class<?> type,
-            String name,
-            String descriptor,
-            String what) {
-        Purity purity = new Purity(files, refusals, isState, process, type, what);
-        purity.meets(process);
-        purity.meets(type);
-        purity.open(files.code(files.selected(type, name, descriptor)));
-        while (!purity.open.isEmpty()) {
-            purity.look(purity.open.remove());
-            if (purity.compares && purity.open.isEmpty()) {
-                purity.known.classes.forEach(purity::compared);
+    /** Refuses the method if it may change something. */
+    public void require(ClassFiles.Code method) {
+        open(method);
+        while (!open.isEmpty()) {
+            look(open.remove());
+            if (compares && open.isEmpty()) {
+                known.classes.forEach(this::compared);
             }
         }
-        if (purity.known.isIncomplete) {
-            purity.dispatched.forEach(Runnable::run);
+        if (known.isIncomplete) {
+            dispatched.forEach(Runnable::run);
         }
     }
 
@@ -130,18 +121,14 @@ public final class Purity {
     }
 
     private void look(ClassFiles.Code code) {
-        int line = Lines.first(code.method());
-        for (AbstractInsnNode instruction : code.method().instructions) {
-            if (instruction instanceof LineNumberNode number) {
-                line = number.line;
-            }
-            site = new Site(null, code, line);
+        Lines.sites(code, null).forEach((instruction, at) -> {
+            site = at;
             try {
                 look(code, instruction);
             } catch (Unreadable problem) {
                 refusals.add(site, problem);
             }
-        }
+        });
     }
 
     private void look(ClassFiles.Code code, AbstractInsnNode instruction) {

@@ -140,16 +140,13 @@ public final class Reproducible {
         while (!open.isEmpty()) {
             Task task = open.remove();
             current = task.code();
-            Lines lines = new Lines(task.code());
-            AbstractInsnNode[] instructions = task.code().method().instructions.toArray();
-            for (int i = 0; i < instructions.length; i++) {
-                Site site = lines.site(i, task.caller());
+            Lines.sites(task.code(), task.caller()).forEach((instruction, site) -> {
                 try {
-                    look(instructions[i], task.code(), site);
+                    look(instruction, task.code(), site);
                 } catch (Unreadable problem) {
                     refusals.add(site, problem);
                 }
-            }
+            });
             current = null;
             if (open.isEmpty()) {
                 dispatch();

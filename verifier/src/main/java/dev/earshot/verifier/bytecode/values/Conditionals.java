@@ -101,18 +101,14 @@ public final class Conditionals {
 
     private static Val.Cases sign(Val value) {
         Term number = Numbers.asInt(value);
-        Term zero = Terms.integer(0);
-        return number == null
-                ? null
-                : Numbers.comparison(Terms.lt(number, zero), Terms.eq(number, zero), Terms.lt(zero, number), true);
+        return number == null ? null : Numbers.comparison(number, Terms.integer(0), true);
     }
 
     private static Val.Cases asCases(Val value) {
         if (value instanceof Val.Cases cases) {
             return cases;
         }
-        if (value instanceof Val.Data data
-                && data.datum() instanceof Datum.Atom atom
+        if (value.datum() instanceof Datum.Atom atom
                 && atom.term() instanceof Literal literal
                 && literal.sort() == Sort.INT) {
             return new Val.Cases(List.of(new Val.Case(Literal.TRUE, literal.value())), false);

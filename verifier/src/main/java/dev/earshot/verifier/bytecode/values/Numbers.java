@@ -131,6 +131,11 @@ public final class Numbers {
         };
     }
 
+    /** The comparison of two terms as an int. */
+    public static Val.Cases comparison(Term a, Term b, boolean signOnly) {
+        return comparison(Terms.lt(a, b), Terms.eq(a, b), Terms.lt(b, a), signOnly);
+    }
+
     /** The three outcomes of a comparison as an int. */
     public static Val.Cases comparison(Term less, Term equal, Term greater, boolean signOnly) {
         List<Val.Case> cases = new ArrayList<>();

@@ -263,6 +263,11 @@ public sealed interface Val {
         return of(term, boolean.class);
     }
 
+    /** Null unless it is made of terms. */
+    default Datum datum() {
+        return null;
+    }
+
     /** When a reference is not null. */
     default Term isSet() {
         return this instanceof Data data ? Datum.isSet(data.datum()) : Literal.TRUE;
