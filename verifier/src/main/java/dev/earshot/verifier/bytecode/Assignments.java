@@ -22,7 +22,7 @@ public final class Assignments {
     /** The first such line of {@code update}, for a round that the reader has read. */
     public static Optional<CodePlace> in(Class<?> round, String field) {
         ClassFiles files = new ClassFiles();
-        ClassFiles.Code code = files.code(files.selected(round, "update", "(Ldev/earshot/specs/Mailbox;)V"));
+        ClassFiles.Code code = files.code(round, "update", "(Ldev/earshot/specs/Mailbox;)V");
         return Lines.sites(code, null).entrySet().stream()
                 .filter(each -> each.getKey() instanceof FieldInsnNode write
                         && write.getOpcode() == Opcodes.PUTFIELD

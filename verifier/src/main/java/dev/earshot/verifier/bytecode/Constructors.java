@@ -1,8 +1,6 @@
 package dev.earshot.verifier.bytecode;
 
 import dev.earshot.specs.types.RecordClass;
-import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
@@ -28,7 +26,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.objectweb.asm.Type;
 
 /**
  * Guesses invariants from the canonical constructors of the records in the state: the constructor accepts what a record
@@ -85,14 +82,9 @@ final class Constructors {
     }
 
     private void guess(String name, Layout.Product product, List<Var> at, Term guard) {
-        RecordClass type = RecordClass.of(product.type());
-        Type[] parameters = IntStream.range(0, type.size())
-                .mapToObj(i -> Type.getType(type.erasure(i)))
-                .toArray(Type[]::new);
+
         try {
-            ClassFiles.Code code =
-                    machine.files.constructor(product.type(), Type.getMethodDescriptor(Type.VOID_TYPE, parameters));
-            Site site = new Site(null, code, Lines.first(code.method()));
+            Site site = machine.files.canonical(product.type()).start();
             Term formula = Terms.forAll(at, Terms.implies(guard, isFixedPoint(product, at, site)));
             if (!(formula instanceof Literal) && formula.free().isEmpty()) {
                 List<StatedClaim.At> everywhere = IntStream.range(

@@ -3,7 +3,6 @@ package dev.earshot.verifier.bytecode;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Round;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.purity.Purity;
@@ -59,7 +58,7 @@ final class Enough {
             List<MailboxOperator> operators) {
         Class<?> type = round.getClass();
         Class<?> process = machine.model.part(self.view()).type();
-        ClassFiles.Code code = machine.files.code(machine.files.selected(type, NAME, DESCRIPTOR));
+        ClassFiles.Code code = machine.files.code(type, NAME, DESCRIPTOR);
         if (code.owner() == Round.class) {
             return Optional.of(List.of());
         }
@@ -85,7 +84,8 @@ final class Enough {
 
     private static ClosingRule rule(int index, ClassFiles.Code code, Term value, List<MailboxOperator> more) {
         boolean isOurs = code.owner().getPackageName().equals(Round.class.getPackageName());
-        Optional<CodePlace> where = isOurs ? Optional.empty() : Optional.of(code.at(Lines.first(code.method())));
+        Optional<CodePlace> where =
+                isOurs ? Optional.empty() : Optional.of(code.start().place());
         return new ClosingRule(index, code.owner().getSimpleName(), where, value, more);
     }
 

@@ -102,7 +102,7 @@ final class Handover {
         Class<?> type = model.part(first.view()).type();
         String name = type.getSimpleName();
         Optional<Var> p = Optional.of((Var) first.pid());
-        ClassFiles.Code code = machine.files.code(machine.files.selected(type, "output", "()Ljava/util/Optional;"));
+        ClassFiles.Code code = machine.files.code(type, "output", "()Ljava/util/Optional;");
         model.setSelf(first);
         Val result = machine.readOnly(new Target(Target.Kind.OUTPUT, p, null, null), code, List.of(first), heap)
                 .orElse(Val.Poison.WORD);

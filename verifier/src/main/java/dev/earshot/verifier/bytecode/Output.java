@@ -1,8 +1,6 @@
 package dev.earshot.verifier.bytecode;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.Lines;
-import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
@@ -42,7 +40,7 @@ final class Output {
         Val.Process process = new Val.Process(p, view);
         machine.model.setSelf(process);
         Target target = new Target(Target.Kind.OUTPUT, Optional.of(p), null, null);
-        ClassFiles.Code code = machine.files.code(machine.files.selected(type, NAME, DESCRIPTOR));
+        ClassFiles.Code code = machine.files.code(type, NAME, DESCRIPTOR);
         Optional<Val> value = machine.readOnly(target, code, List.of(process), machine.model.symbolic(process));
         if (value.isEmpty() && machine.model.whole().isSequence()) {
             refuse(code, process);
@@ -70,7 +68,7 @@ final class Output {
             // the reasons were recorded before it threw
         }
         if (machine.refusals.mark() == known) {
-            machine.refusals.add(new Site(null, code, Lines.first(code.method())), why);
+            machine.refusals.add(code.start(), why);
         }
     }
 

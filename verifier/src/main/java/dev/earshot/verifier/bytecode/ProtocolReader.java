@@ -10,8 +10,6 @@ import dev.earshot.specs.lockstep.TypeArguments;
 import dev.earshot.specs.parts.Part;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.FieldUses;
-import dev.earshot.verifier.bytecode.classes.Lines;
-import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Constants;
@@ -280,7 +278,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             Class<?> type, String name, String descriptor, List<Val> arguments, Map<Object, Val> heap) {
         ClassFiles.Code code = name.equals("<init>")
                 ? machine.files.constructor(type, descriptor)
-                : machine.files.code(machine.files.selected(type, name, descriptor));
+                : machine.files.code(type, name, descriptor);
         try {
             if (model.hasCollections() && (name.equals("init") || name.equals("update"))) {
                 iterations.ownership().enter(at(code, heap));
@@ -290,21 +288,14 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             // it always throws, which is an obligation that fails; what it would have done is of no importance
             heap.put(StackFrame.Sent.ADDRESSED, Val.bool(Literal.FALSE));
         } catch (Unreadable | IllegalArgumentException | ArithmeticException problem) {
-            machine.refusals.add(new Site(null, code, Lines.first(code.method())), Unreadable.of(problem));
+            machine.refusals.add(code.start(), Unreadable.of(problem));
         }
         return code;
     }
 
     private Call at(ClassFiles.Code code, Map<Object, Val> heap) {
         ClassFiles.Code written = machine.files.written(code);
-        return new Call(
-                machine,
-                written.method().name,
-                "",
-                List.of(),
-                heap,
-                Path.START,
-                new Site(null, written, Lines.first(written.method())));
+        return new Call(machine, written.method().name, "", List.of(), heap, Path.START, written.start());
     }
 
     /** The values of the state variables; after an error, those they had. */
@@ -323,8 +314,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                             .orElse(at(code, heap).site()),
                     problem);
         } catch (Machine.NeverReturns never) {
-            machine.refusals.add(
-                    at(code, heap).site(), new Unreadable("a list with null is stored; use Optional for its elements"));
+            machine.refusals.add(at(code, heap).site(), "a list with null is stored; use Optional for its elements");
         }
         if (values != null) {
             return values;
@@ -386,7 +376,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         Term whole = arrival.isEmpty() ? Literal.TRUE : Terms.forAll(p, Terms.implies(sends, Arrival.isWhole(message)));
         if (whole != Literal.TRUE) {
             String what = "what is sent holds no null, as what it is altered into does not";
-            CodePlace at = send.at(Lines.first(send.method()));
+            CodePlace at = send.start().place();
             defined.add(new Definedness(Definedness.Kind.DEFINED, at, List.of(), what, Optional.of(q), whole, false));
         }
         Received received = new Received(q, p, sends, message, arrival);
@@ -403,14 +393,14 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         List<Coin> coins = Stream.concat(Stream.ofNullable(machine.target.commonCoin), machine.target.coins.stream())
                 .toList();
         branches.addAll(machine.target.branches());
-        values = handover.after(index, update.at(Lines.first(update.method())), p, values, defined);
+        values = handover.after(index, update.start().place(), p, values, defined);
         putOut.ifPresent(defined::addAll);
         Optional<List<Definedness>> waiting = enough.defined(index, round, process(p, view), p, received, operators);
         return new RoundRelation(
                 index,
                 name,
                 messageType(round.getClass()),
-                update.at(Lines.first(update.method())),
+                update.start().place(),
                 q,
                 p,
                 sends,
@@ -432,9 +422,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             return Optional.of(model.arriving(index));
         } catch (Unreadable problem) {
             machine.refusals.add(
-                    new Site(null, send, Lines.first(send.method())),
-                    new Unreadable(
-                            "the messages of round " + name + ", which may be altered: " + problem.getMessage()));
+                    send.start(), "the messages of round " + name + ", which may be altered: " + problem.getMessage());
+
             return Optional.empty();
         }
     }

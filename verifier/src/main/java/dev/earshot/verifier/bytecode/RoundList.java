@@ -4,7 +4,6 @@ import dev.earshot.specs.Round;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Field;
@@ -65,7 +64,7 @@ final class RoundList {
 
     private static void requireFixed(Class<?> type, String method, Machine machine) {
         ClassFiles files = machine.files;
-        ClassFiles.Code code = files.code(files.selected(type, method, "()Ljava/util/List;"));
+        ClassFiles.Code code = files.code(type, method, "()Ljava/util/List;");
         RoundList list = new RoundList(machine, type);
         if (!list.check(code, null)) {
             return;
@@ -120,11 +119,10 @@ final class RoundList {
     private void refuse(Site site, String obstacle) {
         machine.refusals.add(
                 site,
-                new Unreadable(
-                        obstacle
-                                + " in rounds(); a phase has the same rounds in every group, at every process and for"
-                                + " all parameters: return List.of(new …(), new …()) and decide in send and update",
-                        "rounds"));
+                obstacle
+                        + " in rounds(); a phase has the same rounds in every group, at every process and for"
+                        + " all parameters: return List.of(new …(), new …()) and decide in send and update",
+                "rounds");
     }
 
     /** Whether an element of an array initialiser begins after this instruction. Its index is a constant. */

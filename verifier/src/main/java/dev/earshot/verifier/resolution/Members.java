@@ -30,6 +30,11 @@ final class Members {
                 methods.computeIfAbsent(type, Members::declaredMethods).get(key));
     }
 
+    /** The method, unless it is private or static. */
+    Optional<Method> inheritable(Class<?> type, Key key) {
+        return method(type, key).filter(method -> !isPrivate(method) && !isStatic(method));
+    }
+
     Optional<Field> field(Class<?> type, Key key) {
         return Optional.ofNullable(
                 fields.computeIfAbsent(type, Members::declaredFields).get(key));

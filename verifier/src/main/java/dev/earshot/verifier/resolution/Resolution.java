@@ -4,7 +4,6 @@ import dev.earshot.verifier.resolution.Members.Key;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -62,8 +61,7 @@ public final class Resolution {
         Set<Class<?>> above = superinterfaces(owner);
         return single(above, key)
                 .or(() -> above.stream()
-                        .flatMap(type -> members.method(type, key).stream())
-                        .filter(method -> !Members.isPrivate(method) && !Members.isStatic(method))
+                        .flatMap(type -> members.inheritable(type, key).stream())
                         .findFirst());
     }
 
@@ -112,9 +110,7 @@ public final class Resolution {
     /** Whether an interface of the class has such a method. */
     private boolean isInherited(Class<?> type, Key key) {
         return superinterfaces(type).stream()
-                .anyMatch(each -> members.method(each, key)
-                        .filter(method -> !Members.isPrivate(method) && !Members.isStatic(method))
-                        .isPresent());
+                .anyMatch(each -> members.inheritable(each, key).isPresent());
     }
 
     private Method checked(Class<?> receiver, Method own, Method resolved) {
@@ -147,12 +143,9 @@ public final class Resolution {
 
     /** Of the maximally-specific methods of the interfaces (5.4.3.3), the only one that has a body. */
     private Optional<Method> single(Set<Class<?>> interfaces, Key key) {
-        List<Method> candidates = new ArrayList<>();
-        for (Class<?> type : interfaces) {
-            members.method(type, key)
-                    .filter(method -> !Members.isPrivate(method) && !Members.isStatic(method))
-                    .ifPresent(candidates::add);
-        }
+        List<Method> candidates = interfaces.stream()
+                .flatMap(type -> members.inheritable(type, key).stream())
+                .toList();
         List<Method> bodies = candidates.stream()
                 .filter(method -> candidates.stream().noneMatch(other -> isBelow(other, method)))
                 .filter(method -> !Members.isAbstract(method))

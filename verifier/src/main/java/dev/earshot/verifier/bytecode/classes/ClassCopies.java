@@ -5,10 +5,8 @@ import dev.earshot.specs.api.Internal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.Map;
-import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 
 /**
@@ -35,13 +33,9 @@ public final class ClassCopies extends ClassLoader {
 
     /** The class file with its frames, to be changed and written again. */
     public static ClassNode parsed(Class<?> type) {
-        ClassNode node = new ClassNode();
-        try (InputStream bytes = type.getResourceAsStream("/" + fileOf(type.getName()))) {
-            new ClassReader(bytes).accept(node, 0);
-        } catch (IOException e) {
-            throw new UncheckedIOException("the class file of " + type.getName() + " cannot be read", e);
-        }
-        return node;
+        return ClassFiles.parse(type, 0)
+                .orElseThrow(
+                        () -> new IllegalStateException("the class file of " + type.getName() + " cannot be read"));
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.earshot.verifier.bytecode.classes;
 
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -51,15 +49,10 @@ final class ClassDigest {
     private static final ClassValue<Optional<ClassDigest>> KNOWN = new ClassValue<>() {
         @Override
         protected Optional<ClassDigest> computeValue(Class<?> type) {
-            String resource = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
-            try (InputStream bytes = type.getResourceAsStream(resource)) {
-                if (bytes == null) {
-                    return Optional.empty();
-                }
-                ClassNode file = new ClassNode();
-                new ClassReader(bytes).accept(file, ClassReader.SKIP_FRAMES | ClassReader.SKIP_DEBUG);
-                return Optional.of(new ClassDigest(file));
-            } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            try {
+                return ClassFiles.parse(type, ClassReader.SKIP_FRAMES | ClassReader.SKIP_DEBUG)
+                        .map(ClassDigest::new);
+            } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
                 return Optional.empty();
             }
         }

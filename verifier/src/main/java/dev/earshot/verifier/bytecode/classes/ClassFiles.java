@@ -64,6 +64,11 @@ public final class ClassFiles {
                             && dynamic.bsm.getOwner().equals("java/lang/runtime/ObjectMethods"));
         }
 
+        /** Its first line, without a caller. */
+        public Site start() {
+            return new Site(null, this, Lines.first(method));
+        }
+
         public CodePlace at(int line) {
             String file = file().sourceFile;
             if (line > 0 && file != null) {
@@ -73,17 +78,12 @@ public final class ClassFiles {
         }
     }
 
-    private final Map<Class<?>, ClassNode> parsed = new HashMap<>();
+    private final Map<Class<?>, Optional<ClassNode>> parsed = new HashMap<>();
     private final Resolution resolution = new Resolution();
 
     /** The parsed class file, if there is one: not of arrays, primitives and classes made at run time. */
     Optional<ClassNode> of(Class<?> type) {
-        ClassNode known = parsed.get(type);
-        if (known == null && !parsed.containsKey(type)) {
-            known = parse(type);
-            parsed.put(type, known);
-        }
-        return Optional.ofNullable(known);
+        return parsed.computeIfAbsent(type, it -> parse(it, ClassReader.SKIP_FRAMES));
     }
 
     /**
@@ -103,20 +103,18 @@ public final class ClassFiles {
         }
     }
 
-    private static ClassNode parse(Class<?> type) {
-        if (type.isArray() || type.isPrimitive() || type.isHidden()) {
-            return null;
-        }
+    static Optional<ClassNode> parse(Class<?> type, int options) {
         String resource = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
-        try (InputStream bytes = type.getResourceAsStream(resource)) {
+        boolean hasFile = !type.isArray() && !type.isPrimitive() && !type.isHidden();
+        try (InputStream bytes = hasFile ? type.getResourceAsStream(resource) : null) {
             if (bytes == null) {
-                return null;
+                return Optional.empty();
             }
             ClassNode node = new ClassNode();
-            new ClassReader(bytes).accept(node, ClassReader.SKIP_FRAMES);
-            return node;
+            new ClassReader(bytes).accept(node, options);
+            return Optional.of(node);
         } catch (IOException e) {
-            return null;
+            return Optional.empty();
         }
     }
 
@@ -132,6 +130,11 @@ public final class ClassFiles {
                 .orElseThrow(() -> missing(owner, method.getName(), descriptor));
     }
 
+    /** The code that a call on an object of exactly this class runs. */
+    public Code code(Class<?> receiver, String name, String descriptor) {
+        return code(selected(receiver, name, descriptor));
+    }
+
     /**
      * A constructor.
      *
@@ -139,6 +142,14 @@ public final class ClassFiles {
      */
     public Code constructor(Class<?> type, String descriptor) {
         return declared(type, "<init>", descriptor).orElseThrow(() -> missing(type, "<init>", descriptor));
+    }
+
+    /** The canonical constructor of a record. */
+    public Code canonical(Class<?> record) {
+        Type[] components = Stream.of(record.getRecordComponents())
+                .map(it -> Type.getType(it.getType()))
+                .toArray(Type[]::new);
+        return constructor(record, Type.getMethodDescriptor(Type.VOID_TYPE, components));
     }
 
     /** The static initialiser of a class, if there is one. */
@@ -232,6 +243,11 @@ public final class ClassFiles {
      */
     public static boolean isOfModel(Class<?> type) {
         return isOurs(type) && !isPlainJava(type);
+    }
+
+    /** Whether the class is of the JDK or of the model, and so no author's. */
+    public static boolean isOfLibrary(Class<?> type) {
+        return isOfJdk(type) || isOfModel(type);
     }
 
     /**

@@ -20,7 +20,6 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
-import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.IntInsnNode;
@@ -97,7 +96,7 @@ public final class Mentions {
                 names(reader);
                 ClassNode file = new ClassNode();
                 reader.accept(file, ClassReader.SKIP_FRAMES | ClassReader.SKIP_DEBUG);
-                file.fields.forEach(this::read);
+                file.fields.forEach(field -> constant(field.value));
                 file.methods.forEach(this::read);
             }
         } catch (IOException | IllegalArgumentException e) {
@@ -115,10 +114,6 @@ public final class Mentions {
                 name(reader.readUTF8(offset, buffer));
             }
         }
-    }
-
-    private void read(FieldNode field) {
-        constant(field.value);
     }
 
     private void read(MethodNode method) {

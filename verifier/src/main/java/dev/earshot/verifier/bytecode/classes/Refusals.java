@@ -36,6 +36,10 @@ public final class Refusals {
                 new Refusal(where, problem.getMessage(), site.code().name(), site.callers(), line, column));
     }
 
+    public void add(Site at, String message, String... tokens) {
+        add(at, new Unreadable(message, tokens));
+    }
+
     /** A refusal of something that is not at a line of code. */
     public void add(CodePlace where, String message, String subject) {
         all.putIfAbsent(new Key(where, message), new Refusal(where, message, subject, List.of(), Optional.empty(), 0));

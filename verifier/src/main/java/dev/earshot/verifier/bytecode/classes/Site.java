@@ -2,8 +2,9 @@ package dev.earshot.verifier.bytecode.classes;
 
 import dev.earshot.specs.api.Internal;
 import dev.earshot.verifier.transition.CodePlace;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 
 /**
@@ -18,23 +19,17 @@ public record Site(Site caller, ClassFiles.Code code, int line) {
     }
 
     public List<CodePlace> callerPlaces() {
-        List<CodePlace> places = new ArrayList<>();
-        for (Site site = caller; site != null; site = site.caller) {
-            if (site.isWritten()) {
-                places.add(site.place());
-            }
-        }
-        return places;
+        return writtenCallers().map(Site::place).toList();
     }
 
     List<String> callers() {
-        List<String> callers = new ArrayList<>();
-        for (Site site = caller; site != null; site = site.caller) {
-            if (site.isWritten()) {
-                callers.add(site.code.name() + " (" + site.place() + ")");
-            }
-        }
-        return callers;
+        return writtenCallers()
+                .map(site -> site.code.name() + " (" + site.place() + ")")
+                .toList();
+    }
+
+    private Stream<Site> writtenCallers() {
+        return Stream.iterate(caller, Objects::nonNull, Site::caller).filter(Site::isWritten);
     }
 
     /** Whether this is in a method that the compiler made to pass a call on. */

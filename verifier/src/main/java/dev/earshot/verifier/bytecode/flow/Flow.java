@@ -82,16 +82,23 @@ public final class Flow {
         return opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN;
     }
 
+    /** Whether the next instruction may run after this one. */
+    static boolean goesOn(AbstractInsnNode instruction) {
+        int opcode = instruction.getOpcode();
+        return jumps(instruction) == null
+                ? !isReturn(opcode) && opcode != Opcodes.ATHROW
+                : instruction instanceof JumpInsnNode && opcode != Opcodes.GOTO;
+    }
+
     private void split(List<TryCatchBlockNode> handlers) {
         blocks.put(0, new Block());
         handlers.forEach(handler -> blocks.putIfAbsent(labels.get(handler.handler), new Block()));
         for (int i = 0; i < instructions.length; i++) {
             List<LabelNode> jumps = jumps(instructions[i]);
-            int opcode = instructions[i].getOpcode();
             if (jumps != null) {
                 jumps.forEach(label -> blocks.putIfAbsent(labels.get(label), new Block()));
             }
-            if ((jumps != null || isReturn(opcode) || opcode == Opcodes.ATHROW) && i + 1 < instructions.length) {
+            if ((jumps != null || !goesOn(instructions[i])) && i + 1 < instructions.length) {
                 blocks.putIfAbsent(i + 1, new Block());
             }
         }
@@ -106,12 +113,9 @@ public final class Flow {
         if (jumps != null) {
             jumps.forEach(label -> block.branches.add(labels.get(label)));
         }
-        boolean goesOn = jumps == null
-                ? !isReturn(opcode) && opcode != Opcodes.ATHROW
-                : last instanceof JumpInsnNode && opcode != Opcodes.GOTO;
         if (isReturn(opcode)) {
             block.branches.add(RETURN);
-        } else if (goesOn && following != null) {
+        } else if (goesOn(last) && following != null) {
             block.branches.add(following);
         }
     }

@@ -9,7 +9,6 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.IincInsnNode;
 import org.objectweb.asm.tree.InsnList;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -39,9 +38,7 @@ public final class Liveness {
             if (jumps != null) {
                 jumps.forEach(label -> open.push(code.indexOf(label)));
             }
-            if (jumps == null
-                    ? !isAccess && !Flow.isReturn(opcode) && opcode != Opcodes.ATHROW
-                    : instruction instanceof JumpInsnNode && opcode != Opcodes.GOTO) {
+            if (!isAccess && Flow.goesOn(instruction)) {
                 open.push(at + 1);
             }
         }

@@ -199,7 +199,7 @@ public final class ClosedForms {
                 && recurrence.keys().isEmpty()
                 && recurrence.step().sort() == Sort.BOOL) {
             Var flag = Var.fresh("flag", Sort.BOOL);
-            unknowns.add(new Domain(List.of(flag), Literal.TRUE, List.of(), Ranking.UNKNOWN));
+            unknowns.add(Domain.unordered(List.of(flag), Literal.TRUE));
             return flag;
         }
         Term before = tryBefore(recurrence);

@@ -46,6 +46,11 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
         return new Domain(List.of(process), member, List.of(), Ranking.BY_SENDER);
     }
 
+    /** In an order that is not known. */
+    public static Domain unordered(List<Var> variables, Term member) {
+        return new Domain(variables, member, List.of(), Ranking.UNKNOWN);
+    }
+
     /** One element if the condition holds, else none. */
     public static Domain single(Term condition) {
         return new Domain(List.of(), condition, List.of(), Ranking.BY_SENDER);
@@ -336,10 +341,5 @@ public record Domain(List<Var> variables, Term member, List<Term> identity, Rank
             }
         }
         return Terms.and(facts);
-    }
-
-    /** A term that has the same value for each element. */
-    public Term simplified(Term term) {
-        return Validity.simplified(facts(List.of(term)), term);
     }
 }

@@ -189,7 +189,7 @@ public final class Picks {
         if (domain.variables().size() > 1) {
             Domain others = withoutFirst(domain);
             return extreme(
-                    new Domain(List.of(sender), others.exists(), List.of(), Ranking.UNKNOWN),
+                    Domain.unordered(List.of(sender), others.exists()),
                     new Ranking.Key(extreme(others, own), key.descending()));
         }
         if (!operators.areAvailable() && domain.isOfProcesses()) {
@@ -226,7 +226,7 @@ public final class Picks {
     public Term simplified(Term term, boolean isPicked) {
         Term result = term;
         for (Term part : Subterms.find(term, each -> each instanceof Bind bind && bind.is(Binder.EXISTS))) {
-            Domain domain = new Domain(((Bind) part).variables(), ((Bind) part).body(), List.of(), Ranking.UNKNOWN);
+            Domain domain = Domain.unordered(((Bind) part).variables(), ((Bind) part).body());
             Term restated = Election.behind(domain, operators)
                     .map(election -> election.areLeaders(domain)
                             ? election.voters().exists()

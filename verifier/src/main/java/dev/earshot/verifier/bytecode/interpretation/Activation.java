@@ -4,6 +4,7 @@ import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.flow.Flow;
 import dev.earshot.verifier.bytecode.flow.FlowNode;
 import dev.earshot.verifier.bytecode.flow.Region;
 import dev.earshot.verifier.bytecode.values.BranchTree;
@@ -250,9 +251,9 @@ final class Activation {
                     continue;
                 }
                 Step step = new Step(this, frame, path, site(i));
-                if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+                if (Flow.isReturn(opcode)) {
                     leave(opcode, frame, step);
-                } else if (Jumps.isJump(instruction)) {
+                } else if (Flow.jumps(instruction) != null) {
                     List<Term> conditions = Jumps.conditions(step, instruction);
                     if (tests.containsKey(node)) {
                         conditions = tests.get(node).apply(conditions);

@@ -4,7 +4,6 @@ import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
@@ -90,6 +89,11 @@ public record Call(
         return new Call(machine, name, descriptor, arguments, other, path, site);
     }
 
+    /** The same call on a copy of the heap. */
+    public Call apart() {
+        return in(new LinkedHashMap<>(heap));
+    }
+
     public Call on(Path other) {
         return new Call(machine, name, descriptor, arguments, heap, other, site);
     }
@@ -156,12 +160,7 @@ public record Call(
             return null;
         }
         if (!own.equals(heap)) {
-            StackFrame taken = new StackFrame(0, own);
-            StackFrame skipped = new StackFrame(0, heap);
-            heap.putAll(StackFrame.choose(
-                            List.of(taken, skipped),
-                            slot -> Conditionals.join(guard, slot.apply(taken), slot.apply(skipped)))
-                    .heap);
+            heap.putAll(StackFrame.join(guard, new StackFrame(0, own), new StackFrame(0, heap)).heap);
         }
         return result == null ? Val.Poison.WORD : result;
     }

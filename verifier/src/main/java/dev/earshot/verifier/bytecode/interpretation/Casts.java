@@ -22,8 +22,6 @@ import java.util.Optional;
 
 /** Casts and {@code instanceof}. */
 public final class Casts {
-    /** The library's classes whose objects are known by their order only. */
-    static final List<Class<?>> VALUES = List.of(String.class);
 
     private Casts() {}
 
@@ -146,7 +144,10 @@ public final class Casts {
             return given(value);
         }
         if (data.datum() instanceof Datum.Atom atom) {
-            return atom.term().sort() instanceof Sort.Values values ? ofValues(values) : Convert.box(atom.type());
+            // of the values that are known by their order only, strings alone have a known class
+            return atom.term().sort() instanceof Sort.Values values
+                    ? values.name().equals("String") ? String.class : null
+                    : Convert.box(atom.type());
         }
         if (data.datum() instanceof Datum.Product product) {
             return product.type();
@@ -158,14 +159,6 @@ public final class Casts {
             return PidSet.class;
         }
         return data.datum() instanceof Datum.Maybe ? Optional.class : Object.class;
-    }
-
-    /** The class of the values of a sort that is named for its class; null of a type variable. */
-    private static Class<?> ofValues(Sort.Values sort) {
-        return VALUES.stream()
-                .filter(type -> type.getSimpleName().equals(sort.name()))
-                .findFirst()
-                .orElse(null);
     }
 
     /** The value as an instance of the class; that it is one is an obligation, where it is not clear. */

@@ -138,7 +138,8 @@ public final class Constants {
         return keyed.from(keyed.origin().sharedWith(sharers));
     }
 
-    private static Class<?> width(Class<?> type) {
+    /** The type on the stack. */
+    static Class<?> width(Class<?> type) {
         return type == long.class || type == boolean.class ? type : int.class;
     }
 

@@ -94,7 +94,7 @@ public final class Construction {
                                     call.arguments().subList(1, call.arguments().size())),
                             allocated.type());
         }
-        Call before = call.in(new LinkedHashMap<>(call.heap()));
+        Call before = call.apart();
         Val made = record(call, allocated);
         if (made instanceof Val.Data data && call.target().kind != Target.Kind.CLAIM) {
             RecordCopies.require(before, (Datum.Product) data.datum());

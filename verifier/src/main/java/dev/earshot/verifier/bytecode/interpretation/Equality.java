@@ -289,7 +289,7 @@ public final class Equality {
     /** Whether the record has the {@code equals} that the compiler writes. */
     public static boolean isStructural(Class<?> record) {
         ClassFiles files = new ClassFiles();
-        return files.code(files.selected(record, "equals", EQUALS)).isOfRecord();
+        return files.code(record, "equals", EQUALS).isOfRecord();
     }
 
     private static Term atoms(Datum.Atom a, Datum.Atom b) {

@@ -57,7 +57,7 @@ public final class ExactDoubles {
                         : product(call, at(call, 0), at(call, 1));
             case Opcodes.DDIV -> quotient(call, at(call, 0), at(call, 1));
             case Opcodes.DCMPL, Opcodes.DCMPG ->
-                sign(sum(call, at(call, 0), negated(at(call, 1))).numerator());
+                Numbers.comparison(sum(call, at(call, 0), negated(at(call, 1))).numerator(), Terms.integer(0), false);
             case Opcodes.D2L -> Val.of(truncated(at(call, 0)), long.class);
             case Opcodes.D2I -> {
                 Term whole = truncated(at(call, 0));
@@ -100,12 +100,6 @@ public final class ExactDoubles {
 
     private static Term truncated(Fraction value) {
         return Terms.div(value.numerator(), Terms.integer(value.denominator()));
-    }
-
-    private static Val sign(Term difference) {
-        Term zero = Terms.integer(0);
-        return Numbers.comparison(
-                Terms.lt(difference, zero), Terms.eq(difference, zero), Terms.lt(zero, difference), false);
     }
 
     private static Fraction negated(Fraction value) {

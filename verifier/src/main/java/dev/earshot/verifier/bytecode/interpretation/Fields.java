@@ -182,15 +182,11 @@ final class Fields {
                 boolean primitive =
                         datum instanceof Datum.Atom && components[i].getType().isPrimitive();
                 return primitive
-                        ? Val.of(((Datum.Atom) datum).term(), widened(components[i].getType()))
+                        ? Val.of(((Datum.Atom) datum).term(), Constants.width(components[i].getType()))
                         : new Val.Data(datum);
             }
         }
         throw new Unreadable("record " + product.type().getSimpleName() + " has no component " + name, name);
-    }
-
-    private static Class<?> widened(Class<?> type) {
-        return type == long.class || type == boolean.class ? type : int.class;
     }
 
     /** A final field of an enum value: of one constant or another. */

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 
@@ -26,12 +25,6 @@ public final class Jumps {
     private static final IntComparison[] COMPARISONS = IntComparison.values();
 
     private Jumps() {}
-
-    static boolean isJump(AbstractInsnNode instruction) {
-        return instruction instanceof JumpInsnNode
-                || instruction instanceof TableSwitchInsnNode
-                || instruction instanceof LookupSwitchInsnNode;
-    }
 
     /** The condition of each branch, in the order of the node's branches. */
     static List<Term> conditions(Step step, AbstractInsnNode instruction) {

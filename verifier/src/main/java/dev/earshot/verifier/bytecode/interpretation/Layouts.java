@@ -222,7 +222,7 @@ final class Layouts {
     }
 
     private String nameOf(TypeVariable<?> variable) {
-        if (Casts.VALUES.stream().anyMatch(known -> known.getSimpleName().equals(variable.getName()))) {
+        if (variable.getName().equals("String")) {
             throw new Unreadable("a type variable called " + variable.getName()
                     + ", as a class of the JDK is, whose values would be taken for its objects; call it V");
         }

@@ -133,14 +133,6 @@ public final class Model {
         return layouts.unused(name);
     }
 
-    Class<?> type() {
-        return sample.getClass();
-    }
-
-    RoundProcess<?, ?> sample() {
-        return sample;
-    }
-
     boolean isSample(Object object) {
         return samples.containsKey(object);
     }

@@ -11,11 +11,9 @@ import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Engines copy a record with mutable parts by its canonical constructor, which must accept its own result unchanged. */
@@ -28,11 +26,7 @@ final class RecordCopies {
         if (Datums.all(made).noneMatch(it -> it instanceof Datum.Keyed || Casts.isHelper(new Val.Data(it)))) {
             return;
         }
-        String canonical = Type.getMethodDescriptor(
-                Type.VOID_TYPE,
-                Arrays.stream(made.type().getRecordComponents())
-                        .map(it -> Type.getType(it.getType()))
-                        .toArray(Type[]::new));
+        String canonical = call.files().canonical(made.type()).method().desc;
         boolean isRepeated = call.descriptor().equals(canonical) && holdsItsArguments(call, made);
         if (isRepeated && callsOnlySuper(call, made)) {
             return;
@@ -43,8 +37,7 @@ final class RecordCopies {
         Val.Allocated allocated = new Val.Allocated(machine.number(), made.type());
         List<Val> arguments = new ArrayList<>(List.of(allocated));
         made.components().forEach(part -> arguments.add(new Val.Data(part)));
-        Call copying = new Call(
-                machine, call.name(), canonical, arguments, new LinkedHashMap<>(call.heap()), Path.START, call.site());
+        Call copying = call.of(call.name(), canonical, arguments).apart().on(Path.START);
         List<Term> conditions = new ArrayList<>();
         int refused = machine.refusals.mark();
         machine.target = again;

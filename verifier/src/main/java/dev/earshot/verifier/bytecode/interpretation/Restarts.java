@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.flow.FlowNode;
-import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.formula.Literal;
@@ -70,15 +69,9 @@ final class Restarts {
             Leaving here = byIteration.get(i);
             if (here != null) {
                 condition = Terms.or(here.condition(), condition);
-                frame = frame == null ? here.frame() : joined(here, frame);
+                frame = frame == null ? here.frame() : StackFrame.join(here.condition(), here.frame(), frame);
             }
         }
         return frame == null ? null : new Loop.Exit(to, condition, frame);
-    }
-
-    private static StackFrame joined(Leaving here, StackFrame later) {
-        return StackFrame.choose(
-                List.of(here.frame(), later),
-                slot -> Conditionals.join(here.condition(), slot.apply(here.frame()), slot.apply(later)));
     }
 }

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A variable or object that a loop changes, with a symbol for each of its terms. */
@@ -121,15 +120,15 @@ final class Accumulator {
         }
         if (datum instanceof Datum.Members members) {
             Var element = members.element().renewed();
-            return new Datum.Members(element, symbol(Sort.BOOL, with(keys, List.of(element)), guard));
+            return new Datum.Members(element, symbol(Sort.BOOL, Sequences.concat(keys, List.of(element)), guard));
         }
         if (datum instanceof Datum.Table table) {
             Var key = table.key().renewed();
-            return new Datum.Table(key, lift(table.content(), with(keys, List.of(key)), guard));
+            return new Datum.Table(key, lift(table.content(), Sequences.concat(keys, List.of(key)), guard));
         }
         if (datum instanceof Datum.Keyed keyed && !Entries.isMark(keyed)) {
             Datum.Keyed apart = Keys.over(keyed, Keys.pattern(keyed.key(), Keys.NOTHING));
-            List<Var> entry = with(keys, apart.variables());
+            List<Var> entry = Sequences.concat(keys, apart.variables());
             if (!keyed.origin().isIndexed()) {
                 Term has = symbol(Sort.BOOL, entry, guard);
                 return apart.with(has, lift(apart.value(), entry, Terms.and(guard, has)));
@@ -143,10 +142,6 @@ final class Accumulator {
                     isFixed ? keyed.extent() : symbol(Sort.INT, keys, guard), lift(apart.value(), entry, Literal.TRUE));
         }
         return datum instanceof Datum.Keyed ? Entries.carried(call, datum) : datum;
-    }
-
-    private static List<Var> with(List<Var> keys, List<Var> more) {
-        return Stream.concat(keys.stream(), more.stream()).toList();
     }
 
     boolean canHold(Val other) {

@@ -113,8 +113,7 @@ final class ArrayAccess {
                 Store.write(
                         call,
                         array,
-                        new Val.Data(
-                                content.with(content.extent(), call.datum(element(call, content, call.argument(1))))));
+                        content.with(content.extent(), call.datum(element(call, content, call.argument(1)))));
                 yield Val.Poison.WORD;
             }
             case "setAll/2" -> {
@@ -167,9 +166,9 @@ final class ArrayAccess {
         Term offset = Terms.sub(target.variables().get(0), to);
         Datum value = Keys.either(
                 Terms.and(Terms.le(Terms.integer(0), offset), Terms.lt(offset, length)),
-                Keys.find(source, Keys.index(Terms.add(from, offset))).value(),
+                Keys.at(source, Terms.add(from, offset)),
                 target.value());
-        Store.write(call, call.nonNull(2), new Val.Data(target.with(target.extent(), value)));
+        Store.write(call, call.nonNull(2), target.with(target.extent(), value));
         return Val.Poison.WORD;
     }
 

@@ -62,8 +62,7 @@ final class Helpers {
 
     static Val get(Call call, Val object, Field field) {
         if (object instanceof Val.Either either) {
-            return Conditionals.join(
-                    either.condition(), get(call, either.then(), field), get(call, either.otherwise(), field));
+            return either.map(each -> get(call, each, field));
         }
         if (RoundProcess.class.isAssignableFrom(field.getType())) {
             Target.Kind kind = call.target().kind;

@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.folds.Domain;
-import dev.earshot.verifier.bytecode.folds.Ranking;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.models.StreamModel;
 import dev.earshot.verifier.bytecode.values.Conditionals;
@@ -153,10 +152,10 @@ final class Lists {
         Store.write(
                 call,
                 self,
-                new Val.Data(reindexed(
+                reindexed(
                         list,
                         Terms.sub(list.extent(), length),
-                        i -> Terms.ite(Terms.lt(i, from), i, Terms.add(i, length)))));
+                        i -> Terms.ite(Terms.lt(i, from), i, Terms.add(i, length))));
         return Val.Poison.WORD;
     }
 
@@ -166,9 +165,7 @@ final class Lists {
         Datum.Keyed wider = reindexed(
                 list, Terms.add(list.extent(), ONE), i -> Terms.ite(Terms.lt(i, index), i, Terms.sub(i, ONE)));
         Store.write(
-                call,
-                call.argument(0),
-                new Val.Data(Keys.put(wider, Keys.index(index), call.datum(Maps.present(call, element)))));
+                call, call.argument(0), Keys.put(wider, Keys.index(index), call.datum(Maps.present(call, element))));
         return Val.bool(Literal.TRUE);
     }
 
@@ -182,13 +179,10 @@ final class Lists {
             Val argument = new Val.Data(takesIndex ? list.key() : value);
             value = Maps.element(
                     Views.without(call, self),
-                    new Domain(list.variables(), list.has(), List.of(), Ranking.UNKNOWN),
+                    Domain.unordered(list.variables(), list.has()),
                     inner -> function.apply(inner, List.of(argument)));
         }
-        Store.write(
-                call,
-                self,
-                new Val.Data(list.with(list.extent(), value instanceof Datum.Nothing ? list.value() : value)));
+        Store.write(call, self, list.with(list.extent(), value instanceof Datum.Nothing ? list.value() : value));
         return Val.Poison.WORD;
     }
 
@@ -246,23 +240,17 @@ final class Lists {
     }
 
     static Datum.Keyed reindexed(Datum.Keyed list, Term length, UnaryOperator<Term> oldIndex) {
-        return list.with(
-                length,
-                Keys.find(list, Keys.index(oldIndex.apply(list.variables().get(0))))
-                        .value());
+        return list.with(length, Keys.at(list, oldIndex.apply(list.variables().get(0))));
     }
 
     private static Datum.Keyed concat(Datum.Keyed a, Datum.Keyed b) {
         if (b.extent().equals(ONE)) {
-            return Keys.add(a, Keys.find(b, Keys.index(ZERO)).value());
+            return Keys.add(a, Keys.at(b, ZERO));
         }
         Var index = a.variables().get(0);
         return a.with(
                 Terms.add(a.extent(), b.extent()),
-                Keys.either(
-                        Terms.lt(index, a.extent()),
-                        a.value(),
-                        Keys.find(b, Keys.index(Terms.sub(index, a.extent()))).value()));
+                Keys.either(Terms.lt(index, a.extent()), a.value(), Keys.at(b, Terms.sub(index, a.extent()))));
     }
 
     /** A sequence as an immutable value; anything else as it is. */
@@ -307,10 +295,7 @@ final class Lists {
             return List.of();
         }
         return indices(list).stream()
-                .map(run -> new Run(
-                        run.domain(),
-                        new Val.Data(Keys.find(list, Keys.index(Numbers.asInt(run.element())))
-                                .value())))
+                .map(run -> new Run(run.domain(), new Val.Data(Keys.at(list, Numbers.asInt(run.element())))))
                 .toList();
     }
 }

@@ -7,7 +7,6 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Loop;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
-import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Run;
 import dev.earshot.verifier.bytecode.values.StackFrame;
@@ -228,12 +227,7 @@ final class LoopReader {
     }
 
     private static Map<Object, Val> join(Term condition, Map<Object, Val> a, Map<Object, Val> b) {
-        StackFrame first = new StackFrame(0, a);
-        StackFrame second = new StackFrame(0, b);
-        return StackFrame.choose(
-                        List.of(first, second),
-                        slot -> Conditionals.join(condition, slot.apply(first), slot.apply(second)))
-                .heap;
+        return StackFrame.join(condition, new StackFrame(0, a), new StackFrame(0, b)).heap;
     }
 
     private static Map<Object, Val> with(Map<Object, Val> state, Object key, Val value) {

@@ -24,7 +24,6 @@ import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -53,7 +52,7 @@ final class Maps {
             case "get/1" -> get(call, self, key(call, keyed, call.argument(1)));
             case "add/1" -> {
                 Datum key = key(call, keyed, call.argument(1));
-                Store.write(call, self, new Val.Data(Keys.add(keyed, key)));
+                Store.write(call, self, Keys.add(keyed, key));
                 yield Val.bool(Terms.not(Keys.find(keyed, key).has()));
             }
             case "put/2" -> {
@@ -71,7 +70,7 @@ final class Maps {
                 yield old;
             }
             case "clear/0" -> {
-                Store.write(call, self, new Val.Data(apart(keyed.with(Literal.FALSE, keyed.value()))));
+                Store.write(call, self, apart(keyed.with(Literal.FALSE, keyed.value())));
                 yield Val.Poison.WORD;
             }
             case "replaceAll/1" -> replaceAll(call, apart(Store.shallow(call, self)));
@@ -138,7 +137,7 @@ final class Maps {
         Streams.Boxing function = new Streams.Boxing(type, call.nonNull(last));
         List<Val> arguments = new ArrayList<>(call.arguments());
         arguments.set(last, new Val.Opaque(type, (Meaning) inner -> {
-            Call before = inner.in(new LinkedHashMap<>(inner.heap()));
+            Call before = inner.apart();
             Val result = function.of(inner);
             if (Store.roots(before, call.argument(0)).keySet().stream()
                     .anyMatch(root -> !Objects.equals(
@@ -264,7 +263,7 @@ final class Maps {
         Store.write(
                 call,
                 call.argument(0),
-                new Val.Data(apart(map.with(map.extent(), value instanceof Datum.Nothing ? map.value() : value))));
+                apart(map.with(map.extent(), value instanceof Datum.Nothing ? map.value() : value)));
         return Val.Poison.WORD;
     }
 

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Declares the mailbox operators of folds. */
+/** Declares mailbox operators. */
 public final class Operators implements Picks.Operators {
     private final Call call;
 
@@ -45,14 +45,37 @@ public final class Operators implements Picks.Operators {
             throw new Unreadable(
                     "a choice among the elements of a collection outside update; choose in update and keep the result in a field, or use anyMatch or allMatch");
         }
+        boolean isDetermined = !chooses(kind) || !rank.equals(Tie.UNKNOWN.rank());
+        int known = call.target().operators.size();
+        Term result = declared(
+                kind,
+                variable,
+                member,
+                key,
+                rank,
+                isDetermined,
+                isDetermined ? List.of() : call.path().elements());
+        call.target().operators.stream()
+                .skip(known)
+                .forEach(each -> call.target().tentative.add(each.function()));
+        return result;
+    }
+
+    /** The operator of a method of the mailbox. One that the mailbox determines is shared; a choice is made anew. */
+    public static Term ofMailbox(Call call, Kind kind, Term member, Term key, Term rank, Var sender) {
+        return new Operators(call).declared(kind, sender, member, key, rank, !chooses(kind), List.of());
+    }
+
+    private static boolean chooses(Kind kind) {
+        return kind == Kind.ANY || kind == Kind.ARG_MAX;
+    }
+
+    private Term declared(
+            Kind kind, Var variable, Term member, Term key, Term rank, boolean isDetermined, List<Var> more) {
         Target target = call.target();
         Set<Var> free = new LinkedHashSet<>(List.of(target.process.orElseThrow()));
         Stream.of(member, key, rank).forEach(term -> free.addAll(term.free()));
-        boolean chooses = kind == Kind.ANY || kind == Kind.ARG_MAX;
-        boolean isDetermined = !chooses || !rank.equals(Tie.UNKNOWN.rank());
-        if (!isDetermined) {
-            free.addAll(call.path().elements());
-        }
+        free.addAll(more);
         free.remove(variable);
         List<Var> receivers = List.copyOf(free);
         for (MailboxOperator known : target.operators) {
@@ -71,11 +94,11 @@ public final class Operators implements Picks.Operators {
         Function function = Function.of(
                 call.model().unused(name(kind)),
                 receivers.stream().map(Var::sort).toList(),
-                chooses ? variable.sort() : key.sort(),
+                chooses(kind) ? variable.sort() : key.sort(),
                 Role.OPERATOR);
         MailboxOperator operator = new MailboxOperator(kind, function, receivers, variable, member, key, rank);
         target.operators.add(operator);
-        target.tentative.add(function);
+
         return operator.result();
     }
 

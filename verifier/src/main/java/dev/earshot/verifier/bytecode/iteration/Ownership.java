@@ -1,7 +1,6 @@
 package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Site;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.folds.Validity;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Casts;
@@ -130,11 +129,10 @@ public final class Ownership {
                 call.refusals()
                         .add(
                                 site,
-                                new Unreadable(
-                                        "field "
-                                                + PartField.of(((List<?>) part.owner).get(0))
-                                                        .getName()
-                                                + " is changed in place, but may hold an object that is immutable, received or held elsewhere too; store copies, as in new HashSet<>(set)"));
+                                "field "
+                                        + PartField.of(((List<?>) part.owner).get(0))
+                                                .getName()
+                                        + " is changed in place, but may hold an object that is immutable, received or held elsewhere too; store copies, as in new HashSet<>(set)");
             }
         });
     }

@@ -42,7 +42,7 @@ final class Sequences {
 
     private Sequences() {}
 
-    static List<Run> concat(List<Run> a, List<Run> b) {
+    static <T> List<T> concat(List<T> a, List<T> b) {
         return Stream.concat(a.stream(), b.stream()).toList();
     }
 
@@ -153,13 +153,9 @@ final class Sequences {
                         && own.order().equals(Ranking.BY_SENDER)
                         && outer.order().tie() == Tie.FIRST);
         Domain both = new Domain(
-                Stream.concat(outer.variables().stream(), own.variables().stream())
-                        .toList(),
+                concat(outer.variables(), own.variables()),
                 Terms.and(outer.member(), own.member()),
-                isPlain
-                        ? List.of()
-                        : Stream.concat(outer.distinguishing().stream(), own.distinguishing().stream())
-                                .toList(),
+                isPlain ? List.of() : concat(outer.distinguishing(), own.distinguishing()),
                 keepsOrder ? outer.order() : outer.order().withUnknownTies());
         return List.of(new Run(both, run.element()).apart());
     }

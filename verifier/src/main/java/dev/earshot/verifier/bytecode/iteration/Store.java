@@ -103,6 +103,10 @@ final class Store {
                 Datum.isSet(value), allocate(call, inner.origin().type(), new Val.Entry(owner, key)), Val.Data.NULL);
     }
 
+    static void write(Call call, Val reference, Datum content) {
+        write(call, reference, new Val.Data(content));
+    }
+
     static void write(Call call, Val reference, Val content) {
         write(call, reference, content, key -> Literal.TRUE);
     }
@@ -115,7 +119,7 @@ final class Store {
 
     /** Refuses an object that must not change. An immutable one throws even where a method would leave it as it is. */
     static void requireMutable(Call call, Val reference) {
-        assign(call.in(new LinkedHashMap<>(call.heap())), reference, read(call, reference), Literal.TRUE, 0);
+        assign(call.apart(), reference, read(call, reference), Literal.TRUE, 0);
     }
 
     /** Whether an object with these roots may be the other one, or lie in it. */
@@ -147,10 +151,7 @@ final class Store {
     }
 
     private static Val leaves(Val value, UnaryOperator<Val> change) {
-        return value instanceof Val.Either either
-                ? Conditionals.join(
-                        either.condition(), leaves(either.then(), change), leaves(either.otherwise(), change))
-                : change.apply(value);
+        return value instanceof Val.Either either ? either.map(each -> leaves(each, change)) : change.apply(value);
     }
 
     private static void assign(Call call, Val reference, Val content, Term guard, int depth) {

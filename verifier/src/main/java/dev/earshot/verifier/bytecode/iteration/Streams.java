@@ -204,7 +204,7 @@ final class Streams {
      * have no lasting token, and notice a change that is undone.
      */
     private Val consume() {
-        Call before = call.in(new LinkedHashMap<>(call.heap()));
+        Call before = call.apart();
         int refused = call.refusals().mark();
         List<Val.Cell> written = Views.written(call);
         int earlier = written.size();

@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
@@ -66,9 +65,8 @@ final class Sublists {
                 if (mark instanceof Mark sublist && !isAlone(sublist, each.position)) {
                     refusals.add(
                             sublist.site,
-                            new Unreadable(
-                                    "a sublist is stored, and the state may also hold the list that it shows; store a copy, as in List.copyOf(list.subList(from, to))",
-                                    "subList"));
+                            "a sublist is stored, and the state may also hold the list that it shows; store a copy, as in List.copyOf(list.subList(from, to))",
+                            "subList");
                 }
             }
         }

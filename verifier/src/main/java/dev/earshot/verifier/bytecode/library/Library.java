@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
 /**
@@ -69,16 +70,22 @@ public final class Library {
                         && ROWS.stream().anyMatch(row -> row.owners().contains(name(type))));
     }
 
+    /** Whether it is one of the JDK's types of collections, maps and their entries. */
+    public static boolean isContainer(Class<?> type) {
+        return ClassFiles.isOfJdk(type)
+                && Stream.of(Collection.class, Map.class, Map.Entry.class).anyMatch(it -> it.isAssignableFrom(type));
+    }
+
     /** Whether it is one of the mutable collections that code may make. */
     public static boolean isCollection(Class<?> type) {
-        return (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
+        return isContainer(type)
                 && row(type, "<init>", type == EnumMap.class ? "(Ljava/lang/Class;)V" : "()V", false)
                         .isPresent();
     }
 
     /** Whether it is the class of one of the JDK's immutable collections, whose elements may still change. */
     public static boolean isImmutable(Class<?> type) {
-        return (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))
+        return isContainer(type)
                 && type.getName()
                         .matches("java[.]util[.](ImmutableCollections[$]|Collections[$](Empty|Singleton|Copies)).*");
     }

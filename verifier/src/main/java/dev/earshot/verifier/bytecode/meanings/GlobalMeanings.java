@@ -22,6 +22,7 @@ import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Global states. */
@@ -37,22 +38,10 @@ final class GlobalMeanings {
         table.add(global, "n()", call -> Val.integer(Terms.n()));
         table.add(global, "phase()", call -> Val.integer(ProcessMeanings.phase(call, view(call))));
         table.add(global, "round()", call -> Val.integer(ProcessMeanings.round(call, view(call))));
-        table.add(global, "forAll(Condition)", call -> {
-            Var p = process(call);
-            return Val.bool(Terms.forAll(p, condition(call, p, false)));
-        });
-        table.add(global, "exists(Condition)", call -> {
-            Var p = process(call);
-            return Val.bool(Terms.exists(p, condition(call, p, false)));
-        });
-        table.add(global, "none(Condition)", call -> {
-            Var p = process(call);
-            return Val.bool(Terms.forAll(p, Terms.not(condition(call, p, false))));
-        });
-        table.add(global, "count(Condition)", call -> {
-            Var p = process(call);
-            return Val.integer(Terms.count(p, condition(call, p, true)));
-        });
+        table.add(global, "forAll(Condition)", each((call, p) -> Terms.forAll(p, condition(call, p, false))));
+        table.add(global, "exists(Condition)", each((call, p) -> Terms.exists(p, condition(call, p, false))));
+        table.add(global, "none(Condition)", each((call, p) -> Terms.forAll(p, Terms.not(condition(call, p, false)))));
+        table.add(global, "count(Condition)", each((call, p) -> Terms.count(p, condition(call, p, true))));
         table.add(global, "existsValue(Term, Condition)", GlobalMeanings::existsValue);
         table.add(global, "existsValue(Class, Condition)", GlobalMeanings::existsConstant);
         table.add(global, "distinct(Term)", GlobalMeanings::distinct);
@@ -72,6 +61,10 @@ final class GlobalMeanings {
             return Val.integer(Terms.count(q, Vocabulary.safelyHeard(alterable(call, 1), q)));
         });
         table.add(global, "alive(Object)", GlobalMeanings::alive);
+    }
+
+    private static Meaning each(BiFunction<Call, Var, Term> meaning) {
+        return call -> Val.primitive(meaning.apply(call, process(call)));
     }
 
     private static View view(Call call) {

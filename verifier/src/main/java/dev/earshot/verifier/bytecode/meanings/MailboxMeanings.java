@@ -9,6 +9,7 @@ import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
 import dev.earshot.verifier.bytecode.interpretation.Target;
+import dev.earshot.verifier.bytecode.iteration.Operators;
 import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
@@ -18,18 +19,16 @@ import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Apply;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Literal;
-import dev.earshot.verifier.formula.MailboxOperator;
+import dev.earshot.verifier.formula.MailboxOperator.Kind;
 import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
@@ -39,16 +38,13 @@ final class MailboxMeanings {
 
     static void tell(Meaning.Table table) {
         Class<?> mailbox = Mailbox.class;
-        table.add(mailbox, "size()", call -> counted(call, Literal.TRUE, sender(call)));
+        table.add(mailbox, "size()", each((call, q) -> Terms.count(q, from(call, q))));
         table.add(mailbox, "isEmpty()", call -> Val.bool(Terms.not(some(call))));
-        table.add(mailbox, "isMajority()", call -> {
-            Var q = sender(call);
-            return Val.bool(Terms.lt(Terms.n(), Terms.mul(2, Terms.count(q, from(call, q)))));
-        });
-        table.add(mailbox, "isComplete()", call -> {
-            Var q = sender(call);
-            return Val.bool(Terms.forAll(q, from(call, q)));
-        });
+        table.add(
+                mailbox,
+                "isMajority()",
+                each((call, q) -> Terms.lt(Terms.n(), Terms.mul(2, Terms.count(q, from(call, q))))));
+        table.add(mailbox, "isComplete()", each((call, q) -> Terms.forAll(q, from(call, q))));
         table.add(mailbox, "has(Pid)", call -> Val.bool(from(call, call.term(1, Sort.PID))));
         table.add(mailbox, "from(Pid)", MailboxMeanings::message);
         table.add(mailbox, "senders()", call -> set(q -> from(call, q)));
@@ -58,35 +54,26 @@ final class MailboxMeanings {
             requireSome(call, "…");
             return combined(call, true);
         });
-        table.add(mailbox, "count(Condition)", call -> {
-            Var q = sender(call);
-            return counted(call, condition(call, q, true), q);
-        });
-        table.add(mailbox, "countOf(Object)", call -> {
-            Var q = sender(call);
-            return counted(call, equal(call, q), q);
-        });
-        table.add(mailbox, "exists(Condition)", call -> {
-            Var q = sender(call);
-            return Val.bool(Terms.exists(q, Terms.and(from(call, q), condition(call, q, false))));
-        });
-        table.add(mailbox, "forAll(Condition)", call -> {
-            Var q = sender(call);
-            return Val.bool(Terms.forAll(q, Terms.implies(from(call, q), condition(call, q, false))));
-        });
+        table.add(mailbox, "count(Condition)", each((call, q) -> Terms.count(q, satisfying(call, q, true))));
+        table.add(
+                mailbox,
+                "countOf(Object)",
+                each((call, q) -> Terms.count(q, Terms.and(from(call, q), equal(call, q)))));
+        table.add(mailbox, "exists(Condition)", each((call, q) -> Terms.exists(q, satisfying(call, q, false))));
+        table.add(
+                mailbox,
+                "forAll(Condition)",
+                each((call, q) -> Terms.forAll(q, Terms.implies(from(call, q), condition(call, q, false)))));
         table.add(mailbox, "any()", call -> any(call, Literal.TRUE, sender(call)));
         table.add(mailbox, "any(Condition)", call -> {
             Var q = sender(call);
             return any(call, condition(call, q, false), q);
         });
-        table.add(mailbox, "min()", call -> extreme(call, MailboxOperator.Kind.MIN, "min"));
-        table.add(mailbox, "max()", call -> extreme(call, MailboxOperator.Kind.MAX, "max"));
-        table.add(mailbox, "min(Term)", call -> extreme(call, MailboxOperator.Kind.MIN, "min"));
-        table.add(mailbox, "max(Term)", call -> extreme(call, MailboxOperator.Kind.MAX, "max"));
-        table.add(
-                mailbox,
-                "smallestMostOften()",
-                call -> extreme(call, MailboxOperator.Kind.SMALLEST_MOST_OFTEN, "mostOften"));
+        table.add(mailbox, "min()", call -> extreme(call, Kind.MIN));
+        table.add(mailbox, "max()", call -> extreme(call, Kind.MAX));
+        table.add(mailbox, "min(Term)", call -> extreme(call, Kind.MIN));
+        table.add(mailbox, "max(Term)", call -> extreme(call, Kind.MAX));
+        table.add(mailbox, "smallestMostOften()", call -> extreme(call, Kind.SMALLEST_MOST_OFTEN));
         table.add(mailbox, "smallest(int)", MailboxMeanings::smallest);
         table.add(mailbox, "smallest(int, Term)", MailboxMeanings::smallest);
         table.add(mailbox, "maxBy(IntTerm)", call -> largest(call, IntTerm.class));
@@ -158,8 +145,13 @@ final class MailboxMeanings {
         return Terms.exists(q, from(call, q));
     }
 
-    private static Val counted(Call call, Term condition, Var q) {
-        return Val.integer(Terms.count(q, Terms.and(from(call, q), condition)));
+    private static Term satisfying(Call call, Var q, boolean all) {
+        return Terms.and(from(call, q), condition(call, q, all));
+    }
+
+    /** The meaning that is a number or a truth value over a sender. */
+    private static Meaning each(BiFunction<Call, Var, Term> meaning) {
+        return call -> Val.primitive(meaning.apply(call, sender(call)));
     }
 
     /** The condition given to the call, of the message of q. */
@@ -200,7 +192,7 @@ final class MailboxMeanings {
                     Terms.exists(q, Terms.and(from(call, q), condition)),
                     "some message satisfies the condition where any(…) is called");
         }
-        Term witness = operator(call, MailboxOperator.Kind.ANY, "any", condition, q);
+        Term witness = operator(call, Kind.ANY, condition, q);
         return message(call, witness);
     }
 
@@ -211,7 +203,7 @@ final class MailboxMeanings {
         if (key instanceof Val.Poison) {
             return key;
         }
-        return message(call, operator(call, MailboxOperator.Kind.ARG_MAX, "best", call.term(key, Sort.INT), q));
+        return message(call, operator(call, Kind.ARG_MAX, call.term(key, Sort.INT), q));
     }
 
     /** Of the messages with the largest key, one with the largest second key. */
@@ -224,16 +216,10 @@ final class MailboxMeanings {
             return Val.Poison.WORD;
         }
         Datum.Atom first = new Datum.Atom(call.term(key, Sort.INT), int.class);
-        Term largest = extreme(call, MailboxOperator.Kind.MAX, "max", first, q);
+        Term largest = extreme(call, Kind.MAX, first, q);
         Term among = Terms.and(from(call, q), Terms.eq(first.term(), largest));
-        Term best = operator(
-                call,
-                MailboxOperator.Kind.ARG_MAX,
-                "best",
-                among,
-                ordered(call, second).term(),
-                Terms.integer(1),
-                q);
+        Term best = Operators.ofMailbox(
+                call, Kind.ARG_MAX, among, ordered(call, second).term(), Terms.integer(1), q);
         return message(call, best);
     }
 
@@ -248,7 +234,7 @@ final class MailboxMeanings {
         return call.machine().dereference(key, call.name(), call.on(each));
     }
 
-    private static Val extreme(Call call, MailboxOperator.Kind kind, String name) {
+    private static Val extreme(Call call, Kind kind) {
         boolean plain = call.arguments().size() == 1;
         requireSome(call, plain ? "" : "…");
         Var q = sender(call);
@@ -256,7 +242,7 @@ final class MailboxMeanings {
         if (key instanceof Val.Poison) {
             return key;
         }
-        if (kind != MailboxOperator.Kind.SMALLEST_MOST_OFTEN
+        if (kind != Kind.SMALLEST_MOST_OFTEN
                 && call.datum(key) instanceof Datum.Product record
                 && Comparable.class.isAssignableFrom(record.type())) {
             return ScalarMeanings.modelled(
@@ -265,11 +251,11 @@ final class MailboxMeanings {
                     .of(call);
         }
         Datum.Atom atom = ordered(call, key);
-        return Val.of(extreme(call, kind, name, atom, q), atom.type());
+        return Val.of(extreme(call, kind, atom, q), atom.type());
     }
 
-    private static Term extreme(Call call, MailboxOperator.Kind kind, String name, Datum.Atom key, Var q) {
-        Term result = operator(call, kind, name, key.term(), q);
+    private static Term extreme(Call call, Kind kind, Datum.Atom key, Var q) {
+        Term result = operator(call, kind, key.term(), q);
         call.model().ranges().tell((Function) ((Apply) result).symbol(), (Class<?>) key.type());
         return result;
     }
@@ -285,7 +271,7 @@ final class MailboxMeanings {
             return key;
         }
         Datum.Atom atom = ordered(call, key);
-        Term result = operator(call, MailboxOperator.Kind.SMALLEST, "smallest", from(call, q), atom.term(), rank, q);
+        Term result = Operators.ofMailbox(call, Kind.SMALLEST, from(call, q), atom.term(), rank, q);
         call.model().ranges().tell((Function) ((Apply) result).symbol(), (Class<?>) atom.type());
         return Val.of(result, atom.type());
     }
@@ -303,40 +289,9 @@ final class MailboxMeanings {
                 + "; only numbers, enums and values have an order here: " + instead);
     }
 
-    private static Term operator(Call call, MailboxOperator.Kind kind, String name, Term key, Var q) {
-        return operator(call, kind, name, from(call, q), key, Terms.integer(1), q);
-    }
-
-    /**
-     * The result of an operator on the messages of those senders q for which {@code member} holds. Those whose result
-     * the mailbox determines are shared; choices are made anew each time.
-     */
-    private static Term operator(
-            Call call, MailboxOperator.Kind kind, String name, Term member, Term key, Term rank, Var q) {
-        Target target = call.target();
-        Set<Var> free = new LinkedHashSet<>(List.of(target.process.orElseThrow()));
-        free.addAll(member.free());
-        free.addAll(key.free());
-        free.addAll(rank.free());
-        free.remove(q);
-        List<Var> receivers = List.copyOf(free);
-        boolean chooses = kind == MailboxOperator.Kind.ANY || kind == MailboxOperator.Kind.ARG_MAX;
-        for (MailboxOperator known : target.operators) {
-            if (!chooses
-                    && known.kind() == kind
-                    && known.rank() == rank
-                    && known.receivers().equals(receivers)
-                    && Rewriting.substitute(known.member(), known.sender(), q) == member
-                    && Rewriting.substitute(known.key(), known.sender(), q) == key) {
-                return known.result();
-            }
-        }
-        List<Sort> sorts = receivers.stream().map(Var::sort).toList();
-        Sort result = chooses ? Sort.PID : key.sort();
-        Function function = Function.of(call.model().unused(name), sorts, result, Role.OPERATOR);
-        MailboxOperator operator = new MailboxOperator(kind, function, receivers, q, member, key, rank);
-        target.operators.add(operator);
-        return operator.result();
+    /** The result of an operator on all messages. */
+    private static Term operator(Call call, Kind kind, Term key, Var q) {
+        return Operators.ofMailbox(call, kind, from(call, q), key, Terms.integer(1), q);
     }
 
     private static Val send(Call call, Term addressed, Val message) {

@@ -10,13 +10,17 @@ import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
+import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import org.objectweb.asm.Type;
 
 /** Boxes of numbers and truth values, and integer functions. */
 final class NumberMeanings {
     private static final Map<Class<?>, String> INTEGERS =
             Map.of(Integer.class, "int", Long.class, "long", Short.class, "short", Byte.class, "byte");
+
+    private static final List<String> WIDTHS = List.of("byte", "short", "int", "long");
 
     private NumberMeanings() {}
 
@@ -27,39 +31,22 @@ final class NumberMeanings {
                     box,
                     primitive + "Value()",
                     call -> same(call, Convert.primitive(Type.getReturnType(call.descriptor()))));
-            widening(table, box);
+            // widening keeps the value; narrowing may not
+            WIDTHS.subList(WIDTHS.indexOf(primitive) + 1, WIDTHS.size())
+                    .forEach(wider -> table.add(box, wider + "Value()", call -> number(call, call.term(0, Sort.INT))));
         });
         table.add(Boolean.class, "valueOf(boolean)", call -> Val.of(call.term(0, Sort.BOOL), Boolean.class));
         table.add(Boolean.class, "booleanValue()", call -> Val.bool(call.term(0, Sort.BOOL)));
-        table.add(
-                Boolean.class,
-                "logicalAnd(boolean, boolean)",
-                call -> Val.bool(Terms.and(call.term(0, Sort.BOOL), call.term(1, Sort.BOOL))));
-        table.add(
-                Boolean.class,
-                "logicalOr(boolean, boolean)",
-                call -> Val.bool(Terms.or(call.term(0, Sort.BOOL), call.term(1, Sort.BOOL))));
-        table.add(
-                Boolean.class,
-                "logicalXor(boolean, boolean)",
-                call -> Val.bool(Terms.not(Terms.eq(call.term(0, Sort.BOOL), call.term(1, Sort.BOOL)))));
+        Map.<String, BinaryOperator<Term>>of(
+                        "And", Terms::and, "Or", Terms::or, "Xor", (a, b) -> Terms.not(Terms.eq(a, b)))
+                .forEach((name, operation) -> table.add(
+                        Boolean.class,
+                        "logical" + name + "(boolean, boolean)",
+                        call -> Val.bool(operation.apply(call.term(0, Sort.BOOL), call.term(1, Sort.BOOL)))));
         arithmetic(table, Integer.class, "int");
         arithmetic(table, Long.class, "long");
         arithmetic(table, Math.class, "int");
         arithmetic(table, Math.class, "long");
-    }
-
-    /** Widening a boxed number keeps its value; narrowing may not. */
-    private static void widening(Meaning.Table table, Class<?> box) {
-        if (box != Long.class) {
-            table.add(box, "longValue()", call -> number(call, call.term(0, Sort.INT)));
-        }
-        if (box == Short.class || box == Byte.class) {
-            table.add(box, "intValue()", call -> number(call, call.term(0, Sort.INT)));
-        }
-        if (box == Byte.class) {
-            table.add(box, "shortValue()", call -> number(call, call.term(0, Sort.INT)));
-        }
     }
 
     private static void arithmetic(Meaning.Table table, Class<?> owner, String type) {

@@ -18,7 +18,6 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BinaryOperator;
 
 /** Processes by name, and sets of processes. */
 final class PidMeanings {
@@ -29,7 +28,7 @@ final class PidMeanings {
         table.add(Pid.class, "index()", call -> Val.integer(Terms.apply(Function.POSITION, call.term(0, Sort.PID))));
         table.add(Pid.class, "of(int)", PidMeanings::numbered);
         Class<?> set = PidSet.class;
-        table.add(set, "empty()", call -> all(Literal.FALSE));
+        table.add(set, "empty()", call -> set(Var.fresh("e", Sort.PID), Literal.FALSE));
         table.add(set, "of(Pid[])", call -> {
             if (!(call.datum(0) instanceof Datum.Keyed array && array.extent() instanceof Literal length)) {
                 throw new Unreadable("PidSet.of of an array; name the processes, as in PidSet.of(p, q)", "of");
@@ -37,47 +36,46 @@ final class PidMeanings {
             Var element = Var.fresh("e", Sort.PID);
             List<Term> any = new ArrayList<>();
             for (int i = 0; i < length.value(); i++) {
-                Val pid = new Val.Data(
-                        Keys.find(array, Keys.index(Terms.integer(i))).value());
+                Val pid = new Val.Data(Keys.at(array, Terms.integer(i)));
                 any.add(Terms.eq(element, call.term(call.machine().dereference(pid, "PidSet.of", call), Sort.PID)));
             }
-            return new Val.Data(new Datum.Members(element, Terms.or(any)));
+            return set(element, Terms.or(any));
         });
         table.add(set, "all(int)", call -> {
             if (call.term(0, Sort.INT) != Terms.n()) {
                 throw new Unreadable("PidSet.all(k) with a k other than n(); processes are alike", "all");
             }
-            return all(Literal.TRUE);
+            return set(Var.fresh("e", Sort.PID), Literal.TRUE);
         });
         table.add(set, "contains(Pid)", call -> Val.bool(contains(members(call, 0), call.term(1, Sort.PID))));
-        table.add(set, "size()", call -> {
-            Datum.Members members = members(call, 0);
-            return Val.integer(Terms.count(members.element(), members.body()));
-        });
-        table.add(set, "isEmpty()", call -> {
-            Datum.Members members = members(call, 0);
-            return Val.bool(Terms.forAll(members.element(), Terms.not(members.body())));
-        });
-        table.add(set, "with(Pid)", call -> {
-            Datum.Members members = members(call, 0);
-            return set(members, Terms.or(members.body(), Terms.eq(members.element(), call.term(1, Sort.PID))));
-        });
-        table.add(set, "without(Pid)", call -> {
-            Datum.Members members = members(call, 0);
-            Term other = Terms.not(Terms.eq(members.element(), call.term(1, Sort.PID)));
-            return set(members, Terms.and(members.body(), other));
-        });
-        table.add(set, "and(PidSet)", call -> combined(call, (a, b) -> Terms.and(a, b)));
-        table.add(set, "or(PidSet)", call -> combined(call, (a, b) -> Terms.or(a, b)));
-        table.add(set, "minus(PidSet)", call -> combined(call, (a, b) -> Terms.and(a, Terms.not(b))));
+        table.add(set, "size()", each((call, e, has) -> Val.integer(Terms.count(e, has))));
+        table.add(set, "isEmpty()", each((call, e, has) -> Val.bool(Terms.forAll(e, Terms.not(has)))));
+        table.add(set, "with(Pid)", each((call, e, has) -> set(e, Terms.or(has, Terms.eq(e, call.term(1, Sort.PID))))));
+        table.add(
+                set,
+                "without(Pid)",
+                each((call, e, has) -> set(e, Terms.and(has, Terms.not(Terms.eq(e, call.term(1, Sort.PID)))))));
+        table.add(set, "and(PidSet)", each((call, e, has) -> set(e, Terms.and(has, other(call, e)))));
+        table.add(set, "or(PidSet)", each((call, e, has) -> set(e, Terms.or(has, other(call, e)))));
+        table.add(set, "minus(PidSet)", each((call, e, has) -> set(e, Terms.and(has, Terms.not(other(call, e))))));
         table.add(
                 set,
                 "isSubsetOf(PidSet)",
-                call -> Val.bool(Terms.forAll(members(call, 0).element(), pointwise(call, Terms::implies))));
+                each((call, e, has) -> Val.bool(Terms.forAll(e, Terms.implies(has, other(call, e))))));
         table.add(
                 set,
                 "meets(PidSet)",
-                call -> Val.bool(Terms.exists(members(call, 0).element(), pointwise(call, (a, b) -> Terms.and(a, b)))));
+                each((call, e, has) -> Val.bool(Terms.exists(e, Terms.and(has, other(call, e))))));
+    }
+
+    /** A meaning in terms of an element e, and whether the receiver has it. */
+    private interface OfElement {
+        Val of(Call call, Var e, Term has);
+    }
+
+    private static Meaning each(OfElement meaning) {
+        return call ->
+                meaning.of(call, members(call, 0).element(), members(call, 0).body());
     }
 
     private static Val numbered(Call call) {
@@ -99,24 +97,15 @@ final class PidMeanings {
         throw call.refusalOf(call.argument(index));
     }
 
-    private static Val all(Literal body) {
-        return new Val.Data(new Datum.Members(Var.fresh("e", Sort.PID), body));
-    }
-
-    private static Val set(Datum.Members like, Term body) {
-        return new Val.Data(new Datum.Members(like.element(), body));
+    private static Val set(Var element, Term body) {
+        return new Val.Data(new Datum.Members(element, body));
     }
 
     private static Term contains(Datum.Members members, Term pid) {
         return Rewriting.substitute(members.body(), members.element(), pid);
     }
 
-    private static Term pointwise(Call call, BinaryOperator<Term> operation) {
-        Datum.Members left = members(call, 0);
-        return operation.apply(left.body(), contains(members(call, 1), left.element()));
-    }
-
-    private static Val combined(Call call, BinaryOperator<Term> operation) {
-        return set(members(call, 0), pointwise(call, operation));
+    private static Term other(Call call, Var element) {
+        return contains(members(call, 1), element);
     }
 }

@@ -7,10 +7,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -95,13 +97,7 @@ public final class ScalarModel {
     }
 
     static <M extends Comparable<M>> M max(Mailbox<M> in) {
-        M best = null;
-        for (M message : in) {
-            if (best == null || message.compareTo(best) > 0) {
-                best = message;
-            }
-        }
-        return Objects.requireNonNull(best);
+        return max(in, message -> message);
     }
 
     static <M, K extends Comparable<K>> K max(Mailbox<M> in, Term<M, K> key) {
@@ -116,13 +112,7 @@ public final class ScalarModel {
     }
 
     static <M extends Comparable<M>> M min(Mailbox<M> in) {
-        M best = null;
-        for (M message : in) {
-            if (best == null || message.compareTo(best) < 0) {
-                best = message;
-            }
-        }
-        return Objects.requireNonNull(best);
+        return min(in, message -> message);
     }
 
     static <M, K extends Comparable<K>> K min(Mailbox<M> in, Term<M, K> key) {
@@ -134,6 +124,22 @@ public final class ScalarModel {
             }
         }
         return Objects.requireNonNull(best);
+    }
+
+    static <T, U> Optional<U> map(Optional<T> option, Function<T, U> function) {
+        return option.isPresent() ? Optional.ofNullable(function.apply(option.get())) : Optional.empty();
+    }
+
+    static <T, U> Optional<U> flatMap(Optional<T> option, Function<T, Optional<U>> function) {
+        return option.isPresent() ? Objects.requireNonNull(function.apply(option.get())) : Optional.empty();
+    }
+
+    static <T> Optional<T> filter(Optional<T> option, Predicate<T> test) {
+        return option.isPresent() && test.test(option.get()) ? option : Optional.empty();
+    }
+
+    static <T> T orElseGet(Optional<T> option, Supplier<T> other) {
+        return option.isPresent() ? option.get() : other.get();
     }
 
     static <T> Optional<T> or(Optional<T> option, Supplier<Optional<T>> other) {

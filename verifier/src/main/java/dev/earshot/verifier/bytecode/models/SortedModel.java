@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The methods of sets and maps that are sorted by the natural order. */
@@ -14,31 +15,27 @@ public final class SortedModel {
     private SortedModel() {}
 
     static <T extends Comparable<T>> @Nullable T floor(Set<T> keys, T bound) {
-        return keys.stream()
-                .filter(key -> key.compareTo(bound) <= 0)
-                .max(Comparator.naturalOrder())
-                .orElse(null);
+        return largest(keys.stream().filter(key -> key.compareTo(bound) <= 0));
     }
 
     static <T extends Comparable<T>> @Nullable T lower(Set<T> keys, T bound) {
-        return keys.stream()
-                .filter(key -> key.compareTo(bound) < 0)
-                .max(Comparator.naturalOrder())
-                .orElse(null);
+        return largest(keys.stream().filter(key -> key.compareTo(bound) < 0));
     }
 
     static <T extends Comparable<T>> @Nullable T ceiling(Set<T> keys, T bound) {
-        return keys.stream()
-                .filter(key -> key.compareTo(bound) >= 0)
-                .min(Comparator.naturalOrder())
-                .orElse(null);
+        return least(keys.stream().filter(key -> key.compareTo(bound) >= 0));
     }
 
     static <T extends Comparable<T>> @Nullable T higher(Set<T> keys, T bound) {
-        return keys.stream()
-                .filter(key -> key.compareTo(bound) > 0)
-                .min(Comparator.naturalOrder())
-                .orElse(null);
+        return least(keys.stream().filter(key -> key.compareTo(bound) > 0));
+    }
+
+    private static <T extends Comparable<T>> @Nullable T largest(Stream<T> keys) {
+        return keys.max(Comparator.naturalOrder()).orElse(null);
+    }
+
+    private static <T extends Comparable<T>> @Nullable T least(Stream<T> keys) {
+        return keys.min(Comparator.naturalOrder()).orElse(null);
     }
 
     static <T> @Nullable T pollFirst(SortedSet<T> set) {

@@ -5,7 +5,6 @@ import static dev.earshot.verifier.bytecode.purity.ConstantRules.changing;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.library.Row;
 import dev.earshot.verifier.bytecode.library.Trait;
@@ -37,6 +36,8 @@ final class HashTables {
 
     /** The calls that depend on the order of a collection whose type does not rule out a table. */
     private final Map<Site, MethodInsnNode> doubtful = new LinkedHashMap<>();
+    /** Where a collection is first copied into a sorted one, which keeps the first of the keys that tie. */
+    private @Nullable Site sorted;
     /** Where a table first goes elsewhere. */
     private @Nullable Site loose;
 
@@ -54,6 +55,9 @@ final class HashTables {
             if (!isOfLast || !isOrdered(flow.pushed(flow.before(call)))) {
                 doubtful.putIfAbsent(site, call);
             }
+        }
+        if (sorted == null && call.name.equals("<init>") && owner.getName().contains("Tree") && !parameters.isEmpty()) {
+            sorted = site;
         }
         boolean isEmpty = call.name.equals("of") && parameters.isEmpty();
         if (row.is(Trait.HASHES) && !isEmpty && !(row.is(Trait.VIEW) && isOrdered(owner))) {
@@ -87,14 +91,18 @@ final class HashTables {
 
     /** Refuses what a table may influence. The code makes objects of these classes, which may be keys. */
     void requireHarmless(ClassFiles files, Set<Class<?>> made, Refusals refusals) {
+        boolean mayTie = made.stream()
+                .anyMatch(type -> Comparable.class.isAssignableFrom(type) && !Enum.class.isAssignableFrom(type));
+        if (sorted != null && mayTie) {
+            refusals.add(sorted, changing("a sorted copy beside a compareTo of your own,", "new"));
+        }
         if (loose == null) {
             return;
         }
         doubtful.forEach((site, call) -> refusals.add(
                 site,
-                new Unreadable(
-                        "a collection is traversed where a constant is computed, and it may be a hash table, which another run orders otherwise; use a List or a TreeSet, and declare it as one",
-                        call.name.replace("<init>", "new"))));
+                "a collection is traversed where a constant is computed, and it may be a hash table, which another run orders otherwise; use a List or a TreeSet, and declare it as one",
+                call.name.replace("<init>", "new")));
         for (Class<?> type : made) {
             if (Receivers.keyMethods(files, type).stream().anyMatch(code -> !code.isOfRecord())) {
                 refusals.add(

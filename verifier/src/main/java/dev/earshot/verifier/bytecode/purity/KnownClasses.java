@@ -69,9 +69,7 @@ final class KnownClasses {
 
     private void addClass(Class<?> type, boolean isState) {
         if (Library.covers(type)) {
-            boolean isData = Iterable.class.isAssignableFrom(type)
-                    || Map.class.isAssignableFrom(type)
-                    || type == BigInteger.class;
+            boolean isData = Library.isContainer(type) || type == BigInteger.class;
             isIncomplete |=
                     !Modifier.isFinal(type.getModifiers()) && !(isState && isData) && !Receivers.isProcessOrRound(type);
             return;
@@ -79,6 +77,7 @@ final class KnownClasses {
         List<Class<?>> possible = isState && ClassFiles.isHelper(type) ? List.of(type) : receivers.classes(type);
         isIncomplete |= possible.isEmpty();
         classes.addAll(possible);
+        possible.forEach(each -> TypeArguments.of(each).values().forEach(argument -> add(argument, isState)));
         possible.stream()
                 .filter(each -> !Enum.class.isAssignableFrom(each))
                 .flatMap(each -> ClassFiles.above(each).stream())

@@ -16,14 +16,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -81,7 +78,7 @@ public final class Purity {
         this.process = process;
 
         this.what = what;
-        this.receivers = new Receivers(files, process, root);
+        this.receivers = new Receivers(process, root);
         this.known = new KnownClasses(receivers, process, root);
         meets(process);
         meets(root);
@@ -175,7 +172,7 @@ public final class Purity {
         boolean isRoot = Modifier.isStatic(modifiers)
                 || Enum.class.isAssignableFrom(owner)
                 || Receivers.isProcessOrRound(field.getDeclaringClass());
-        if (!writes && !isKnown && (isRoot || !isCollection(field.getType()))) {
+        if (!writes && !isKnown && (isRoot || !Library.isContainer(field.getType()))) {
             requireData(Type.getType(instruction.desc), code, "the object in field " + field.getName());
         }
         if (!writes && isRoot && !ClassFiles.isOfJdk(field.getDeclaringClass())) {
@@ -183,17 +180,11 @@ public final class Purity {
         }
     }
 
-    private static boolean isCollection(Class<?> type) {
-        return ClassFiles.isOfJdk(type)
-                && Stream.of(Collection.class, Map.class, Map.Entry.class)
-                        .anyMatch(each -> each.isAssignableFrom(type));
-    }
-
     /** Looks at an object that is found out to be of a type: one that is made here, data, or a process or round. */
     private void cast(Type type, ClassFiles.Code code) {
         requireUnchanging(type, "a cast");
         Class<?> of = type.getSort() == Type.OBJECT ? ClassFiles.load(type.getInternalName(), code.owner()) : null;
-        if (of == null || (of.isInterface() && !isCollection(of))) {
+        if (of == null || (of.isInterface() && !Library.isContainer(of))) {
             requireData(type, code, "an object");
         } else {
             receivers.classes(of).forEach(this::meets);
@@ -230,11 +221,7 @@ public final class Purity {
     private void look(ClassFiles.Code code, InvokeDynamicInsnNode call) {
         String bootstrap = call.bsm.getOwner();
         if (bootstrap.equals("java/lang/invoke/LambdaMetafactory")) {
-            for (Object argument : call.bsmArgs) {
-                if (argument instanceof Handle handle) {
-                    called(code, handle.getOwner(), handle.getName(), handle.getDesc(), opcode(handle.getTag()));
-                }
-            }
+            look(code, References.callOf((Handle) call.bsmArgs[1]));
         } else if (bootstrap.equals("java/lang/invoke/StringConcatFactory")) {
             for (Type part : Type.getArgumentTypes(call.desc)) {
                 requireClosed(part, "makes a text of");
@@ -260,20 +247,12 @@ public final class Purity {
         }
     }
 
-    private static int opcode(int handle) {
-        return switch (handle) {
-            case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
-            case Opcodes.H_INVOKESPECIAL, Opcodes.H_NEWINVOKESPECIAL -> Opcodes.INVOKESPECIAL;
-            default -> Opcodes.INVOKEVIRTUAL;
-        };
-    }
-
     private void called(ClassFiles.Code from, String internalOwner, String name, String descriptor, int opcode) {
         if (internalOwner.startsWith("[")) {
             return;
         }
         Class<?> owner = ClassFiles.load(internalOwner, from.owner());
-        if (ClassFiles.isOfJdk(owner) || ClassFiles.isOfModel(owner)) {
+        if (ClassFiles.isOfLibrary(owner)) {
             requireHarmless(owner, name, descriptor, opcode);
         } else if (name.equals("<init>")) {
             meets(owner);
@@ -300,7 +279,7 @@ public final class Purity {
 
     private void runs(Method method) {
         Class<?> owner = method.getDeclaringClass();
-        if (ClassFiles.isOfJdk(owner) || ClassFiles.isOfModel(owner)) {
+        if (ClassFiles.isOfLibrary(owner)) {
             requireHarmless(owner, method.getName(), Type.getMethodDescriptor(method), Opcodes.INVOKESPECIAL);
         } else {
             open(files.code(method));

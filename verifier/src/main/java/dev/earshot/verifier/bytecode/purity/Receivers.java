@@ -18,7 +18,6 @@ final class Receivers {
     /** What objects are asked for only by calls that are not allowed. */
     private static final Set<String> TELLING = Set.of("toString", "hashCode", "finalize", "clone");
 
-    private final ClassFiles files;
     private final Class<?> process;
     private final Class<?> root;
 
@@ -27,8 +26,7 @@ final class Receivers {
      *
      * @param root the class of the object whose method is run: the process, or one of its rounds
      */
-    Receivers(ClassFiles files, Class<?> process, Class<?> root) {
-        this.files = files;
+    Receivers(Class<?> process, Class<?> root) {
         this.process = process;
         this.root = root;
     }
@@ -51,7 +49,7 @@ final class Receivers {
     }
 
     private boolean collect(Class<?> type, Set<Class<?>> classes) {
-        if (ClassFiles.isOfJdk(type) || ClassFiles.isOfModel(type)) {
+        if (ClassFiles.isOfLibrary(type)) {
             return false;
         }
         Class<?> running = RoundProcess.class.isAssignableFrom(type) ? process : root;
@@ -90,14 +88,14 @@ final class Receivers {
     static List<Method> calledBack(ClassFiles files, Class<?> type, boolean compared) {
         List<Method> methods = new ArrayList<>();
         for (Class<?> above : ClassFiles.above(type)) {
-            boolean isOfOthers = ClassFiles.isOfJdk(above) || ClassFiles.isOfModel(above);
+            boolean isOfOthers = ClassFiles.isOfLibrary(above);
             if (isOfOthers && !isProcessOrRound(above) && !Modifier.isAbstract(type.getModifiers())) {
                 for (Method named : above.getDeclaredMethods()) {
                     boolean isCalled = compared ? !TELLING.contains(named.getName()) : !isOfEveryObject(above, named);
                     if (isCalled && isInherited(named)) {
                         Method selected = files.selected(type, named);
                         Class<?> owner = selected.getDeclaringClass();
-                        if (!ClassFiles.isOfJdk(owner) && !ClassFiles.isOfModel(owner)) {
+                        if (!ClassFiles.isOfLibrary(owner)) {
                             methods.add(selected);
                         }
                     }

@@ -1,17 +1,18 @@
 package dev.earshot.verifier.bytecode.purity;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.flow.Flow;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -27,15 +28,7 @@ final class References {
     References(ClassFiles.Code code) {
         this.code = code;
         for (AbstractInsnNode each : code.method().instructions) {
-            if (each instanceof JumpInsnNode jump) {
-                targets.add(jump.label);
-            } else if (each instanceof TableSwitchInsnNode table) {
-                targets.add(table.dflt);
-                targets.addAll(table.labels);
-            } else if (each instanceof LookupSwitchInsnNode lookup) {
-                targets.add(lookup.dflt);
-                targets.addAll(lookup.labels);
-            }
+            targets.addAll(Objects.requireNonNullElse(Flow.jumps(each), List.of()));
         }
     }
 
@@ -59,6 +52,16 @@ final class References {
             before = before.getPrevious();
         }
         return before;
+    }
+
+    /** The call that a lambda or method reference makes. */
+    static MethodInsnNode callOf(Handle handle) {
+        int opcode = switch (handle.getTag()) {
+            case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
+            case Opcodes.H_INVOKESPECIAL, Opcodes.H_NEWINVOKESPECIAL -> Opcodes.INVOKESPECIAL;
+            default -> Opcodes.INVOKEVIRTUAL;
+        };
+        return new MethodInsnNode(opcode, handle.getOwner(), handle.getName(), handle.getDesc());
     }
 
     /** The instruction that follows in the code; null if there is none. */

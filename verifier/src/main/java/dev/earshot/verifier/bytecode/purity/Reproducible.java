@@ -87,7 +87,7 @@ public final class Reproducible {
     private void specification(Class<?> type) {
         makes(type);
         constructors(type);
-        add(files.code(files.selected(type, "specify", "(Ldev/earshot/specs/Spec;)V")), null);
+        add(files.code(type, "specify", "(Ldev/earshot/specs/Spec;)V"), null);
     }
 
     private void makes(Class<?> type) {
@@ -125,7 +125,7 @@ public final class Reproducible {
 
     /** Whether the class is an author's: not of the JDK, and not of the library. */
     private static boolean isRead(Class<?> type) {
-        return !type.isArray() && !ClassFiles.isOfJdk(type) && !ClassFiles.isOfModel(type);
+        return !type.isArray() && !ClassFiles.isOfLibrary(type);
     }
 
     private void add(ClassFiles.Code code, Site caller) {
@@ -155,7 +155,7 @@ public final class Reproducible {
         }
         for (ClassFiles.Code code : initialisers.entangled()) {
             refusals.add(
-                    new Site(null, code, Lines.first(code.method())),
+                    code.start(),
                     changing(
                             "a field of a class that uses another one, which uses the first, before both are initialised,"));
         }
@@ -364,19 +364,7 @@ public final class Reproducible {
         for (Type kept : Type.getArgumentTypes(instruction.desc)) {
             ConstantRules.requireUnchanging(kept, "a lambda");
         }
-        Handle handle = (Handle) instruction.bsmArgs[1];
-        Class<?> owner = ClassFiles.load(handle.getOwner(), code.owner());
-        int opcode = handle.getTag() == Opcodes.H_INVOKESTATIC ? Opcodes.INVOKESTATIC : Opcodes.INVOKEVIRTUAL;
-        boolean constructs = handle.getTag() == Opcodes.H_NEWINVOKESPECIAL;
-        called(
-                new MethodInsnNode(
-                        constructs ? Opcodes.INVOKESPECIAL : opcode,
-                        handle.getOwner(),
-                        handle.getName(),
-                        handle.getDesc(),
-                        owner.isInterface()),
-                code,
-                site);
+        called(References.callOf((Handle) instruction.bsmArgs[1]), code, site);
     }
 
     /** What the compiler writes for a record, which asks each component for the same. */

@@ -4,14 +4,12 @@ import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.library.Row;
 import dev.earshot.verifier.bytecode.library.Trait;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.math.BigInteger;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -47,10 +45,9 @@ final class StaticFields {
             if (mayChange(field, null, seen)) {
                 refusals.add(
                         site,
-                        new Unreadable(
-                                "the static field " + field.getName()
-                                        + " holds an object that can change, and all processes share it; use List.copyOf, Set.copyOf or Map.copyOf, or a field of the process",
-                                field.getName()));
+                        "the static field " + field.getName()
+                                + " holds an object that can change, and all processes share it; use List.copyOf, Set.copyOf or Map.copyOf, or a field of the process",
+                        field.getName());
             }
         });
     }
@@ -82,8 +79,8 @@ final class StaticFields {
             return hasChanges || anyMayChange(value, seen);
         }
         if (ClassFiles.isOfJdk(type) || ConstantRules.isOfProcess(type)) {
-            return Stream.of(Collection.class, Map.class, Map.Entry.class, Appendable.class)
-                            .anyMatch(each -> each.isInstance(value))
+            return Library.isContainer(type)
+                    || value instanceof Appendable
                     || (hasChanges && !Library.isValue(Type.getType(type)));
         }
         return ClassFiles.above(type).stream()

@@ -48,11 +48,6 @@ public final class Convert {
         return BOXES.getOrDefault(type, type);
     }
 
-    /** The type used for arithmetic on the boxed integer. */
-    public static Class<?> unboxed(Class<?> type) {
-        return type == long.class || type == Long.class ? long.class : int.class;
-    }
-
     /** A primitive of the type in its box. */
     public static Val boxed(Val value, Type type) {
         Val declared = toDeclared(value, type);

@@ -55,6 +55,11 @@ public final class Keys {
         }
     }
 
+    /** The element of a list or array. */
+    public static Datum at(Datum.Keyed list, Term index) {
+        return find(list, index(index)).value();
+    }
+
     public static Found find(Datum.Keyed in, Datum key) {
         both(in.key(), key);
         return find(in, parts(key, true));

@@ -1,7 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
 import dev.earshot.verifier.bytecode.folds.Domain;
-import dev.earshot.verifier.bytecode.folds.Ranking;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
@@ -124,7 +123,7 @@ public final class Path {
                 }
                 inside = implied(conditions, inside) == Literal.TRUE
                         ? Literal.TRUE
-                        : new Domain(keys, Terms.and(conditions), List.of(), Ranking.UNKNOWN).forAll(inside);
+                        : Domain.unordered(keys, Terms.and(conditions)).forAll(inside);
                 conditions.clear();
             } else if (path.element != null) {
                 inside = Terms.forAll(path.element, implied(conditions, inside));

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.values;
 
+import dev.earshot.verifier.formula.Term;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -89,6 +90,11 @@ public final class StackFrame {
                                             : Val.Unset.UNSET)));
         }
         return result;
+    }
+
+    /** {@code condition ? a : b}, slot by slot. */
+    public static StackFrame join(Term condition, StackFrame a, StackFrame b) {
+        return choose(List.of(a, b), slot -> Conditionals.join(condition, slot.apply(a), slot.apply(b)));
     }
 
     private static Val slot(

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -219,7 +220,11 @@ public sealed interface Val {
 
         @Override
         public Val target() {
-            return Conditionals.join(condition, then.target(), otherwise.target());
+            return map(Val::target);
+        }
+
+        public Val map(UnaryOperator<Val> change) {
+            return Conditionals.join(condition, change.apply(then), change.apply(otherwise));
         }
     }
 
@@ -257,6 +262,11 @@ public sealed interface Val {
 
     static Val integer(long value) {
         return of(Literal.of(value), int.class);
+    }
+
+    /** An int or a truth value, by the sort of the term. */
+    static Val primitive(Term term) {
+        return term.sort() == Sort.BOOL ? bool(term) : integer(term);
     }
 
     static Val bool(Term term) {
