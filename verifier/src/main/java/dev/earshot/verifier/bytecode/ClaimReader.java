@@ -182,14 +182,7 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
             constraints.add(claim);
         }
         for (Assumption<P> each : spec.given()) {
-            constraints.add(stated(
-                    StatedClaim.Kind.CONSTRAINT,
-                    StateClaim.class,
-                    each.claim(),
-                    each.name(),
-                    each.where(),
-                    IntStream.of(0),
-                    round -> List.of(start())));
+            constraints.add(premise(StatedClaim.Kind.CONSTRAINT, each, IntStream.of(0), round -> List.of(start())));
         }
         return constraints;
     }
@@ -203,14 +196,12 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
     }
 
     private StatedClaim condition(StatedClaim.Kind kind, Assumption<P> each, IntStream at) {
-        return stated(
-                kind,
-                StateClaim.class,
-                each.claim(),
-                each.name(),
-                each.where(),
-                at,
-                round -> List.of(now(round, true)));
+        return premise(kind, each, at, round -> List.of(now(round, true)));
+    }
+
+    private StatedClaim premise(
+            StatedClaim.Kind kind, Assumption<P> each, IntStream at, IntFunction<List<Val>> values) {
+        return stated(kind, StateClaim.class, each.claim(), each.name(), each.where(), at, values);
     }
 
     Optional<Enforced> enforced() {
@@ -302,27 +293,15 @@ final class ClaimReader<P extends RoundProcess<?, ?>> {
                     round -> List.of(now(round, false)));
         }
         Claim.OfPair<P> pair = (Claim.OfPair<P>) claim;
-        if (pair.kind() == Claim.Kind.STEP) {
-            return stated(
-                    StatedClaim.Kind.STEP,
-                    PairClaim.class,
-                    pair.claim(),
-                    pair.name(),
-                    pair.where(),
-                    at,
-                    round -> List.of(now(round, true), after(round)));
-        }
-        StatedClaim.Kind kind = pair.kind() == Claim.Kind.INVARIANT
-                ? StatedClaim.Kind.INVARIANT_SINCE_START
-                : StatedClaim.Kind.PROPERTY_SINCE_START;
-        return stated(
-                kind,
-                PairClaim.class,
-                pair.claim(),
-                pair.name(),
-                pair.where(),
-                at,
-                round -> List.of(start(), now(round, false)));
+        StatedClaim.Kind kind = switch (pair.kind()) {
+            case STEP -> StatedClaim.Kind.STEP;
+            case INVARIANT -> StatedClaim.Kind.INVARIANT_SINCE_START;
+            default -> StatedClaim.Kind.PROPERTY_SINCE_START;
+        };
+        IntFunction<List<Val>> states = round -> kind == StatedClaim.Kind.STEP
+                ? List.of(now(round, true), after(round))
+                : List.of(start(), now(round, false));
+        return stated(kind, PairClaim.class, pair.claim(), pair.name(), pair.where(), at, states);
     }
 
     /** The state after the opening shares its place with the starts of all later phases, where the claim may not apply. */

@@ -10,7 +10,6 @@ import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
@@ -52,7 +51,8 @@ final class Output {
                     .require(code);
             return Optional.empty();
         }
-        isEmpty &= value.get() instanceof Val.Poison || present(value.get()) == Literal.FALSE;
+        isEmpty &= value.get() instanceof Val.Poison
+                || (value.get().datum() instanceof Datum.Maybe maybe && maybe.present() == Literal.FALSE);
         return Optional.of(List.copyOf(target.defined));
     }
 
@@ -70,10 +70,6 @@ final class Output {
         if (machine.refusals.mark() == known) {
             machine.refusals.add(code.start(), why);
         }
-    }
-
-    private static Term present(Val value) {
-        return value.datum() instanceof Datum.Maybe maybe ? maybe.present() : null;
     }
 
     /** What is to be told of it besides the claims. */

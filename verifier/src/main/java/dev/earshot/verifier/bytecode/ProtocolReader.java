@@ -138,8 +138,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                         && !Modifier.isStatic(modifiers)
                         && !field.isSynthetic()
                         && !isVariable(field)) {
-                    Object one = value(field, sample);
-                    Object two = value(field, other);
+                    Object one = Constants.value(field, sample);
+                    Object two = Constants.value(field, other);
                     if (!Constants.areSame(one, two)
                             && !new HeldRounds(sample, other, Content::same).areAlike(one, two)) {
                         throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and "
@@ -147,15 +147,6 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                     }
                 }
             }
-        }
-    }
-
-    private static Object value(Field field, Object object) {
-        try {
-            field.setAccessible(true);
-            return field.get(object);
-        } catch (IllegalAccessException e) {
-            throw new AssertionError("an accessible field is not accessible: " + field, e);
         }
     }
 
@@ -219,8 +210,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     private void requireAsInSample(Field field, Object owner, Val computed) {
         Structure.Builder values = Structure.of(1);
         model.parameterFields()
-                .forEach((parameter, function) ->
-                        values.set(function, new Value.Int(((Number) value(parameter, host.process())).longValue())));
+                .forEach((parameter, function) -> values.set(
+                        function, new Value.Int(((Number) Constants.value(parameter, host.process())).longValue())));
         Val actual = machine.constants.read(field, owner);
         Term term = Numbers.term(computed);
         boolean same = term != null && Numbers.term(actual) != null
@@ -229,9 +220,10 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                         ? areSame(one.datum(), two.datum(), values.build())
                         : computed.equals(actual);
         if (!same && !(computed instanceof Val.Poison)) {
-            throw new Unreadable("field " + field.getName() + " of the process made here is " + value(field, owner)
-                    + ", which is not what the constructor computes from the parameters; make it a parameter"
-                    + " too");
+            throw new Unreadable(
+                    "field " + field.getName() + " of the process made here is " + Constants.value(field, owner)
+                            + ", which is not what the constructor computes from the parameters; make it a parameter"
+                            + " too");
         }
     }
 
@@ -266,7 +258,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
 
     private Object[] fieldsOf(P process) {
         return model.keys().stream()
-                .map(key -> value(PartField.of(key), model.owner(key).in(process)))
+                .map(key -> Constants.value(PartField.of(key), model.owner(key).in(process)))
                 .toArray();
     }
 

@@ -17,6 +17,7 @@ public final class Unreadable extends RuntimeException {
 
     private final transient List<String> tokens;
     private transient Field field;
+    private int instruction;
 
     /** The caret points at the first of the tokens that is found in the line. */
     public Unreadable(String message, String... tokens) {
@@ -52,28 +53,13 @@ public final class Unreadable extends RuntimeException {
         return tokens;
     }
 
-    /**
-     * The same at another line.
-     *
-     * @hidden
-     */
-    public static final class At extends RuntimeException {
-        private static final long serialVersionUID = 1L;
+    /** The same problem at the instruction with this index, in the method that is entered. */
+    public Unreadable at(int index) {
+        instruction = index;
+        return this;
+    }
 
-        private final int instruction;
-
-        /** Of the instruction with this index in the method that is entered. */
-        public At(Unreadable problem, int instruction) {
-            super(problem);
-            this.instruction = instruction;
-        }
-
-        public int instruction() {
-            return instruction;
-        }
-
-        public Unreadable problem() {
-            return (Unreadable) getCause();
-        }
+    public int instruction() {
+        return instruction;
     }
 }

@@ -45,9 +45,10 @@ public final class Flow {
         doom();
         for (TryCatchBlockNode handler : method.tryCatchBlocks) {
             if (!blocks.get(labels.get(handler.handler)).doomed) {
-                Unreadable problem = new Unreadable(
-                        "try/catch or try/finally; test for the condition instead of catching the exception", "try");
-                throw new Unreadable.At(problem, labels.get(handler.start));
+                throw new Unreadable(
+                                "try/catch or try/finally; test for the condition instead of catching the exception",
+                                "try")
+                        .at(labels.get(handler.start));
             }
         }
     }
@@ -55,7 +56,7 @@ public final class Flow {
     /**
      * The region of the method. Handlers that only throw again are left out.
      *
-     * @throws Unreadable.At if exceptions are caught, or a loop has two entries
+     * @throws Unreadable if exceptions are caught, or a loop has two entries
      */
     public static Region of(MethodNode method) {
         Flow flow = new Flow(method);
@@ -214,9 +215,8 @@ public final class Flow {
                 headers.add(entry);
             }
             if (headers.size() != 1) {
-                throw new Unreadable.At(
-                        new Unreadable("a loop that is entered in two places; loop with for (M m : in)"),
-                        component.iterator().next());
+                throw new Unreadable("a loop that is entered in two places; loop with for (M m : in)")
+                        .at(component.iterator().next());
             }
             loops.put(headers.iterator().next(), component);
         }

@@ -109,8 +109,8 @@ final class Activation {
         Region region;
         try {
             region = machine.region(code);
-        } catch (Unreadable.At problem) {
-            machine.refusals.add(site(problem.instruction()), problem.problem());
+        } catch (Unreadable problem) {
+            machine.refusals.add(site(problem.instruction()), problem);
             return new Val.Poison(Math.max(1, Type.getReturnType(method.desc).getSize()));
         }
         StackFrame left = execute(region, entry, start).ends().get(region.end);

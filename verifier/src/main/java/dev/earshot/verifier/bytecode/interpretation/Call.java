@@ -60,7 +60,15 @@ public record Call(
         return new Unreadable(message, name);
     }
 
-    /** The refusal of an operand for which the method has no meaning. */
+    /** The argument that is not null, or its datum, as that kind; the method has no meaning for any other. */
+    public <T> T as(Class<T> kind, int index) {
+        Object operand = Datum.class.isAssignableFrom(kind) ? datum(index) : nonNull(index);
+        if (!kind.isInstance(operand)) {
+            throw refusalOf(argument(index));
+        }
+        return kind.cast(operand);
+    }
+
     public Unreadable refusalOf(Val operand) {
         return refusal(name + " of " + Describe.kind(operand));
     }
@@ -128,6 +136,7 @@ public record Call(
         if (machine.iteration.snapshot(this, value) instanceof Val.Data data) {
             return data.datum();
         }
+        value.requireNoView();
         throw new Unreadable(name + " is used on " + Describe.kind(value) + ", of which nothing is known", name);
     }
 

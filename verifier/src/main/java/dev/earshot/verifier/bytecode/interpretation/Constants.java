@@ -50,23 +50,32 @@ public final class Constants {
 
     /** What the field holds; the object is null for a static field. */
     public Val read(Field field, Object object) {
-        try {
-            field.setAccessible(true);
-            Object value = field.get(object);
+        return read(field, object, value -> {
             if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$") && value instanceof int[] table) {
                 return new Val.SwitchTable(table);
             }
             Val result = of(value);
             boolean primitive = field.getType().isPrimitive() && Numbers.term(result) != null;
             return primitive ? Val.of(Numbers.term(result), width(field.getType())) : result;
+        });
+    }
+
+    /** The live object in the field. */
+    public static Object value(Field field, Object object) {
+        return read(field, object, value -> value);
+    }
+
+    private static <T> T read(Field field, Object object, java.util.function.Function<Object, T> conversion) {
+        try {
+            field.setAccessible(true);
+            return conversion.apply(field.get(object));
         } catch (IllegalAccessException | RuntimeException e) {
-            if (e instanceof Unreadable problem) {
-                throw problem;
-            }
-            throw new Unreadable(
-                    "field " + field.getName() + " cannot be read by reflection; open its package to"
-                            + " dev.earshot.verifier",
-                    field.getName());
+            throw e instanceof Unreadable problem
+                    ? problem
+                    : new Unreadable(
+                            "field " + field.getName()
+                                    + " cannot be read by reflection; open its package to dev.earshot.verifier",
+                            field.getName());
         }
     }
 

@@ -9,6 +9,7 @@ import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Field;
@@ -124,9 +125,8 @@ public final class Construction {
     }
 
     private static Datum data(Val value, String component, Class<?> type) {
-        if (value instanceof Val.Clash clash) {
-            throw new Unreadable(clash.message(), component);
-        }
+        value.requireUsable(component);
+        value.requireNoView();
         if (value instanceof Val.Cases) {
             return ((Val.Data) Convert.ofCases(value)).datum();
         }
@@ -139,13 +139,8 @@ public final class Construction {
 
     /** What Java gives to a field that is not set. */
     static Val zero(Class<?> type) {
-        if (type == boolean.class) {
-            return Val.bool(Literal.FALSE);
-        }
-        if (type.isPrimitive()) {
-            return Val.of(Terms.integer(0), type == long.class ? long.class : int.class);
-        }
-        return Val.Data.NULL;
+        Term zero = type == boolean.class ? Literal.FALSE : Terms.integer(0);
+        return type.isPrimitive() ? Val.of(zero, Constants.width(type)) : Val.Data.NULL;
     }
 
     /** The fields of a process before its constructor runs. */

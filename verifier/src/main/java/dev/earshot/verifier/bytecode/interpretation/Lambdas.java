@@ -159,9 +159,7 @@ public final class Lambdas {
 
     /** What an object of the functional interface gives for the values, called as the library calls it. */
     public static Val apply(Call call, Class<?> functional, Val function, List<Val> values) {
-        if (function instanceof Val.Clash clash) {
-            throw new Unreadable(clash.message());
-        }
+        function.requireUsable();
         Val target = call.machine().dereference(function, call.name(), call);
         if (target instanceof Val.Poison) {
             return target;
@@ -238,9 +236,7 @@ public final class Lambdas {
             if (argument instanceof Val.Poison) {
                 return argument;
             }
-            if (argument instanceof Val.Clash clash) {
-                throw new Unreadable(clash.message());
-            }
+            argument.requireUsable();
         }
         Call of = call.of(handle.name(), handle.descriptor(), arguments);
         return switch (handle.tag()) {

@@ -12,13 +12,11 @@ import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Fitting;
 import dev.earshot.verifier.bytecode.values.Gathering;
-import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.PartField;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
 import dev.earshot.verifier.formula.Function;
 import dev.earshot.verifier.formula.Rewriting;
-import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
@@ -335,9 +333,8 @@ public final class Model {
         if (refused.containsKey(key)) {
             return;
         }
-        if (value instanceof Val.Clash clash) {
-            throw new Unreadable(clash.message(), field.getName());
-        }
+        value.requireUsable(field.getName());
+        value.requireNoView();
         boolean construction = process.view().moment() == null;
         if (!variables.containsKey(key) && !construction) {
             throw new Unreadable(
@@ -355,12 +352,7 @@ public final class Model {
             return Convert.toDeclared(value, org.objectweb.asm.Type.BOOLEAN_TYPE);
         }
         if (type.isPrimitive()) {
-            Term term = Numbers.asInt(value);
-            if (term == null) {
-                throw new Unreadable(
-                        "the result of compareTo is only good for its sign; compare it with 0", field.getName());
-            }
-            return Val.of(term, type == long.class ? long.class : int.class);
+            return Val.of(Convert.integer(value), Constants.width(type));
         }
         if (!(value instanceof Val.Data || value instanceof Val.Sequence || value.isReference())) {
             throw new Unreadable(

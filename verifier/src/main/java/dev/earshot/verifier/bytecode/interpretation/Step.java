@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Site;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -27,11 +26,7 @@ record Step(Activation activation, StackFrame frame, Path path, Site site) {
             }
         }
         return machine().attempt(size, site, () -> {
-            for (Val operand : operands) {
-                if (operand instanceof Val.Clash clash) {
-                    throw new Unreadable(clash.message());
-                }
-            }
+            operands.forEach(Val::requireUsable);
             return computation.get();
         });
     }

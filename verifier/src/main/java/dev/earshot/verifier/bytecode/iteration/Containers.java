@@ -147,14 +147,12 @@ final class Containers {
     private static Val frozen(Call call, Val fresh) {
         Val content = Store.read(call, fresh);
         if (content instanceof Val.Sequence list) {
-            return new Val.Sequence(withoutNull(call, list.runs()));
+            return new Val.Sequence(Sequences.flatMap(
+                    call,
+                    list.runs(),
+                    (inner, element) -> List.of(Run.of(Literal.TRUE, Maps.present(inner, element)))));
         }
         return content instanceof Val.Poison ? content : Store.immutable(Store.keyed(call, fresh));
-    }
-
-    private static List<Run> withoutNull(Call call, List<Run> runs) {
-        return Sequences.flatMap(
-                call, runs, (inner, element) -> List.of(Run.of(Literal.TRUE, Maps.present(inner, element))));
     }
 
     /** A collection of the arguments. */

@@ -196,9 +196,7 @@ final class Sequences {
 
     private static Val join(Term condition, Val a, Val b) {
         Val joined = Conditionals.join(condition, a, b);
-        if (joined instanceof Val.Clash clash) {
-            throw new Unreadable(clash.message());
-        }
+        joined.requireUsable();
         return joined;
     }
 

@@ -62,11 +62,7 @@ final class Sources {
                     : List.of(Run.of(option.present(), new Val.Data(option.content())));
         }
         List<Run> runs = Containers.runs(call, source);
-        for (Run run : runs) {
-            if (run.element() instanceof Val.Clash clash) {
-                throw call.refusal(clash.message());
-            }
-        }
+        runs.forEach(run -> run.element().requireUsable(call.name()));
         return runs;
     }
 

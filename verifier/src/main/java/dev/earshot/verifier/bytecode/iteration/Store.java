@@ -41,9 +41,7 @@ final class Store {
 
     /** What the reference refers to; any other value as it is. */
     static Val read(Call call, Val value) {
-        if (value instanceof Val.Clash clash) {
-            throw call.refusal(clash.message());
-        }
+        value.requireUsable(call.name());
         if (value instanceof Val.Cell cell && Helpers.isOne(cell)) {
             ownership(call).lend(cell, 0);
             return Helpers.value(call, cell, (field, held) -> snapshot(call, held));

@@ -45,9 +45,7 @@ final class Streams {
                     IntStream.range(0, types.length)
                             .mapToObj(i -> call.adapted(boxes.get(i), OBJECT, types[i]))
                             .toArray(Val[]::new));
-            if (result instanceof Val.Clash clash) {
-                throw new Unreadable(clash.message());
-            }
+            result.requireUsable();
             return method.getReturnType() == boolean.class
                     ? result
                     : call.adapted(result, Type.getReturnType(method), OBJECT);

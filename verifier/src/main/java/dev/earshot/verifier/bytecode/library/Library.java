@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.objectweb.asm.Type;
@@ -21,12 +22,16 @@ import org.objectweb.asm.Type;
 public final class Library {
     public static final List<Row> ROWS = Table.ROWS.lines().map(Row::parse).toList();
 
+    private static final Set<String> OWNERS =
+            ROWS.stream().flatMap(row -> row.owners().stream()).collect(Collectors.toSet());
     private static final Set<String> PACKAGES = Set.of("java.lang", "java.math", "java.util", "java.util.stream");
 
     /** Final classes whose objects never change, and run no code of an author. */
     private static final Set<String> VALUES = Set.of(
             "java.lang.Integer java.lang.Long java.lang.Short java.lang.Byte java.lang.Character java.lang.Boolean java.lang.String java.util.OptionalInt java.util.OptionalLong"
                     .split(" ", -1));
+
+    private static final Map<Method, Optional<Row>> FOUND = new ConcurrentHashMap<>();
 
     private Library() {}
 
@@ -48,11 +53,13 @@ public final class Library {
     }
 
     public static Optional<Row> row(Method method) {
-        return row(
-                method.getDeclaringClass(),
-                method.getName(),
-                Type.getMethodDescriptor(method),
-                Modifier.isStatic(method.getModifiers()));
+        return FOUND.computeIfAbsent(
+                method,
+                it -> row(
+                        it.getDeclaringClass(),
+                        it.getName(),
+                        Type.getMethodDescriptor(it),
+                        Modifier.isStatic(it.getModifiers())));
     }
 
     /** What the table calls the class; empty if it cannot be there. */
@@ -65,9 +72,7 @@ public final class Library {
 
     /** Whether the methods of the class are admitted by the table alone. Earshot's other classes are read as code. */
     public static boolean covers(Class<?> type) {
-        return ClassFiles.isOfJdk(type)
-                || (ClassFiles.isOfModel(type)
-                        && ROWS.stream().anyMatch(row -> row.owners().contains(name(type))));
+        return ClassFiles.isOfJdk(type) || (OWNERS.contains(type.getSimpleName()) && ClassFiles.isOfModel(type));
     }
 
     /** Whether it is one of the JDK's types of collections, maps and their entries. */

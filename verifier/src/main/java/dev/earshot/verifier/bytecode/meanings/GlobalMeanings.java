@@ -45,7 +45,10 @@ final class GlobalMeanings {
         table.add(global, "existsValue(Term, Condition)", GlobalMeanings::existsValue);
         table.add(global, "existsValue(Class, Condition)", GlobalMeanings::existsConstant);
         table.add(global, "distinct(Term)", GlobalMeanings::distinct);
-        table.add(global, "at(Object)", call -> new Val.Process(process(call, 1).pid(), view(call)));
+        table.add(
+                global,
+                "at(Object)",
+                call -> new Val.Process(call.as(Val.Process.class, 1).pid(), view(call)));
         table.add(global, "at(Pid)", call -> new Val.Process(call.term(1, Sort.PID), view(call)));
         table.add(global, "heard(Object, Object)", call -> Val.bool(Vocabulary.heard(pid(call, 1), pid(call, 2))));
         table.add(global, "heardCount(Object)", call -> {
@@ -68,10 +71,7 @@ final class GlobalMeanings {
     }
 
     private static View view(Call call) {
-        if (call.argument(0) instanceof Val.Global global) {
-            return global.view();
-        }
-        throw call.refusalOf(call.argument(0));
+        return call.as(Val.Global.class, 0).view();
     }
 
     /**
@@ -192,7 +192,7 @@ final class GlobalMeanings {
                     + " where the heard-of sets are not known; it is for assumptions, the conditions of good"
                     + " phases, and the earlier state of a step");
         }
-        return process(call, index).pid();
+        return call.as(Val.Process.class, index).pid();
     }
 
     /** The process of an argument of {@code safelyHeard}, where messages may be altered. */
@@ -205,15 +205,8 @@ final class GlobalMeanings {
         return pid(call, index);
     }
 
-    private static Val.Process process(Call call, int index) {
-        if (call.nonNull(index) instanceof Val.Process process) {
-            return process;
-        }
-        throw call.refusalOf(call.argument(index));
-    }
-
     private static Val alive(Call call) {
-        Term p = process(call, 1).pid();
+        Term p = call.as(Val.Process.class, 1).pid();
         return Val.bool(
                 switch (view(call).started() == null ? view(call).moment() : Tense.INITIAL) {
                     case INITIAL -> Literal.TRUE;

@@ -64,11 +64,8 @@ final class MailboxMeanings {
                 mailbox,
                 "forAll(Condition)",
                 each((call, q) -> Terms.forAll(q, Terms.implies(from(call, q), condition(call, q, false)))));
-        table.add(mailbox, "any()", call -> any(call, Literal.TRUE, sender(call)));
-        table.add(mailbox, "any(Condition)", call -> {
-            Var q = sender(call);
-            return any(call, condition(call, q, false), q);
-        });
+        table.add(mailbox, "any()", MailboxMeanings::any);
+        table.add(mailbox, "any(Condition)", MailboxMeanings::any);
         table.add(mailbox, "min()", call -> extreme(call, Kind.MIN));
         table.add(mailbox, "max()", call -> extreme(call, Kind.MAX));
         table.add(mailbox, "min(Term)", call -> extreme(call, Kind.MIN));
@@ -93,15 +90,8 @@ final class MailboxMeanings {
         return call.machine().sender(call.path().elements().size());
     }
 
-    private static Val.Mailbox mailbox(Call call) {
-        if (call.argument(0) instanceof Val.Mailbox mailbox) {
-            return mailbox;
-        }
-        throw call.refusalOf(call.argument(0));
-    }
-
     private static Term from(Call call, Term q) {
-        return call.target().received.from(mailbox(call), q);
+        return call.target().received.from(call.as(Val.Mailbox.class, 0), q);
     }
 
     private static Val message(Call call, Term q) {
@@ -111,7 +101,7 @@ final class MailboxMeanings {
     /** The messages of which the condition holds; it is asked of each. */
     private static Val part(Call call) {
         Var q = sender(call);
-        Term kept = Terms.and(mailbox(call).keeps(q), condition(call, q, true));
+        Term kept = Terms.and(call.as(Val.Mailbox.class, 0).keeps(q), condition(call, q, true));
         Var element = Var.fresh("q", Sort.PID);
         return new Val.Mailbox(new Datum.Members(element, Rewriting.substitute(kept, q, element)));
     }
@@ -184,7 +174,9 @@ final class MailboxMeanings {
         call.require(some(call), "the mailbox is not empty where " + call.name() + "(" + arguments + ") is called");
     }
 
-    private static Val any(Call call, Term condition, Var q) {
+    private static Val any(Call call) {
+        Var q = sender(call);
+        Term condition = call.arguments().size() == 1 ? Literal.TRUE : condition(call, q, false);
         if (call.arguments().size() == 1) {
             requireSome(call, "");
         } else {
@@ -192,8 +184,7 @@ final class MailboxMeanings {
                     Terms.exists(q, Terms.and(from(call, q), condition)),
                     "some message satisfies the condition where any(…) is called");
         }
-        Term witness = operator(call, Kind.ANY, condition, q);
-        return message(call, witness);
+        return message(call, operator(call, Kind.ANY, condition, q));
     }
 
     private static Val largest(Call call, Class<?> functional) {
@@ -216,7 +207,7 @@ final class MailboxMeanings {
             return Val.Poison.WORD;
         }
         Datum.Atom first = new Datum.Atom(call.term(key, Sort.INT), int.class);
-        Term largest = extreme(call, Kind.MAX, first, q);
+        Term largest = ranked(call, Kind.MAX, first, Terms.integer(1), q);
         Term among = Terms.and(from(call, q), Terms.eq(first.term(), largest));
         Term best = Operators.ofMailbox(
                 call, Kind.ARG_MAX, among, ordered(call, second).term(), Terms.integer(1), q);
@@ -251,12 +242,13 @@ final class MailboxMeanings {
                     .of(call);
         }
         Datum.Atom atom = ordered(call, key);
-        return Val.of(extreme(call, kind, atom, q), atom.type());
+        return Val.of(ranked(call, kind, atom, Terms.integer(1), q), atom.type());
     }
 
-    private static Term extreme(Call call, Kind kind, Datum.Atom key, Var q) {
-        Term result = operator(call, kind, key.term(), q);
-        call.model().ranges().tell((Function) ((Apply) result).symbol(), (Class<?>) key.type());
+    /** An operator that gives one of the keys. */
+    private static Term ranked(Call call, Kind kind, Datum.Atom key, Term rank, Var q) {
+        Term result = Operators.ofMailbox(call, kind, from(call, q), key.term(), rank, q);
+        call.model().ranges().tell((Function) ((Apply) result).symbol(), key.type());
         return result;
     }
 
@@ -271,9 +263,7 @@ final class MailboxMeanings {
             return key;
         }
         Datum.Atom atom = ordered(call, key);
-        Term result = Operators.ofMailbox(call, Kind.SMALLEST, from(call, q), atom.term(), rank, q);
-        call.model().ranges().tell((Function) ((Apply) result).symbol(), (Class<?>) atom.type());
-        return Val.of(result, atom.type());
+        return Val.of(ranked(call, Kind.SMALLEST, atom, rank, q), atom.type());
     }
 
     /** What is compared, which must have an order. */

@@ -76,9 +76,6 @@ final class PidMapMeanings {
     }
 
     private static Datum.Table map(Call call) {
-        if (call.datum(0) instanceof Datum.Table map) {
-            return map;
-        }
-        throw call.refusalOf(call.argument(0));
+        return call.as(Datum.Table.class, 0);
     }
 }

@@ -91,10 +91,7 @@ final class PidMeanings {
     }
 
     private static Datum.Members members(Call call, int index) {
-        if (call.datum(index) instanceof Datum.Members members) {
-            return members;
-        }
-        throw call.refusalOf(call.argument(index));
+        return call.as(Datum.Members.class, index);
     }
 
     private static Val set(Var element, Term body) {

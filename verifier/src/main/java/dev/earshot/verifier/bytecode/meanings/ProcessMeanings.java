@@ -77,10 +77,7 @@ final class ProcessMeanings {
     }
 
     private static Val.Process self(Call call) {
-        if (call.argument(0) instanceof Val.Process process) {
-            return process;
-        }
-        throw call.refusalOf(call.argument(0));
+        return call.as(Val.Process.class, 0);
     }
 
     static Term phase(Call call, View view) {

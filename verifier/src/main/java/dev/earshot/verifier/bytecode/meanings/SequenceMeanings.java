@@ -30,7 +30,10 @@ final class SequenceMeanings {
         for (Side side : Side.values()) {
             table.add(Joint.class, side.word() + "(RoundProcess)", call -> part(call, side));
             table.add(
-                    PartState.class, side.word() + "(Global)", call -> new Val.Global(inner(call, state(call), side)));
+                    PartState.class,
+                    side.word() + "(Global)",
+                    call -> new Val.Global(
+                            inner(call, call.as(Val.Global.class, 0).view(), side)));
         }
         table.add(Joint.class, "handedOver(RoundProcess)", call -> {
             View second = part(call, Side.SECOND).view();
@@ -57,10 +60,6 @@ final class SequenceMeanings {
         }
         throw call.refusal(
                 call.name() + "() in a constructor, or of an unknown process; use it in output() or a claim");
-    }
-
-    private static View state(Call call) {
-        return ((Val.Global) call.argument(0)).view();
     }
 
     private static Part sequence(Call call, View view) {
@@ -97,7 +96,7 @@ final class SequenceMeanings {
     }
 
     private static Val started(Call call) {
-        View view = inner(call, state(call), Side.SECOND);
+        View view = inner(call, call.as(Val.Global.class, 0).view(), Side.SECOND);
         Model.Started start = call.model().started().get(view.part());
         if (start == null
                 || view.moment() != Tense.NOW

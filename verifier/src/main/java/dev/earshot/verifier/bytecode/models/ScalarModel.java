@@ -51,21 +51,15 @@ public final class ScalarModel {
     }
 
     static void ifPresent(OptionalInt option, IntConsumer action) {
-        if (option.isPresent()) {
-            action.accept(option.getAsInt());
-        }
+        ifPresentOrElse(option, action, () -> {});
     }
 
     static void ifPresent(OptionalLong option, LongConsumer action) {
-        if (option.isPresent()) {
-            action.accept(option.getAsLong());
-        }
+        ifPresentOrElse(option, action, () -> {});
     }
 
     static <T> void ifPresent(Optional<T> option, Consumer<T> action) {
-        if (option.isPresent()) {
-            action.accept(option.get());
-        }
+        ifPresentOrElse(option, action, () -> {});
     }
 
     static void ifPresentOrElse(OptionalInt option, IntConsumer action, Runnable other) {

@@ -3,17 +3,11 @@ package dev.earshot.verifier.bytecode.values;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
-import java.util.Map;
+import java.lang.invoke.MethodType;
 import org.objectweb.asm.Type;
 
 /** Between the ints of bytecode, truth values, and boxes. */
 public final class Convert {
-    private static final Map<Class<?>, Class<?>> BOXES = Map.of(
-            int.class, Integer.class,
-            long.class, Long.class,
-            boolean.class, Boolean.class,
-            short.class, Short.class,
-            byte.class, Byte.class);
 
     private Convert() {}
 
@@ -45,7 +39,7 @@ public final class Convert {
 
     /** The box of a primitive type; other classes as they are. */
     public static Class<?> box(Class<?> type) {
-        return BOXES.getOrDefault(type, type);
+        return type.isPrimitive() ? MethodType.methodType(type).wrap().returnType() : type;
     }
 
     /** A primitive of the type in its box. */
@@ -54,7 +48,7 @@ public final class Convert {
         Class<?> box = switch (type.getSort()) {
             case Type.SHORT -> Short.class;
             case Type.BYTE -> Byte.class;
-            default -> BOXES.get(primitive(type));
+            default -> box(primitive(type));
         };
         Term term = box == Boolean.class ? Numbers.asBool(declared) : integer(declared);
         return Val.of(term, box);

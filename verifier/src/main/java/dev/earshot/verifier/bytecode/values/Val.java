@@ -9,6 +9,7 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -276,6 +277,24 @@ public sealed interface Val {
     /** Null unless it is made of terms. */
     default Datum datum() {
         return null;
+    }
+
+    /** Refuses the keys, values or entries of a map where data is needed. */
+    default void requireNoView() {
+        if (this instanceof Opaque view && Collection.class.isAssignableFrom(view.type())) {
+            throw new Unreadable(
+                    "a view of a map is used as a value; use a copy, as in Set.copyOf(map.keySet())",
+                    "keySet",
+                    "values",
+                    "entrySet");
+        }
+    }
+
+    /** Refuses the use of a {@link Clash}. */
+    default void requireUsable(String... tokens) {
+        if (this instanceof Clash clash) {
+            throw new Unreadable(clash.message(), tokens);
+        }
     }
 
     /** When a reference is not null. */
