@@ -1,0 +1,108 @@
+package dev.earshot.verifier.bytecode.library;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Each use of the library, with each type of elements, in each place, and stored and changed in each way, is refused or
+ * else agrees with its code and runs.
+ */
+@NullMarked
+class CrossTest {
+    private static final long SEED = 51;
+    private static final int SLICE = 20;
+
+    private static List<Program> withElements() {
+        return Use.all().stream()
+                .filter(use -> !use.home().equals("unread"))
+                .flatMap(use -> Element.of(use).stream()
+                        .map(element ->
+                                new Program(use, element, Program.places(use).get(0))))
+                .toList();
+    }
+
+    private static List<Program> inPlaces() {
+        return Use.all().stream()
+                .flatMap(use -> Program.places(use).stream().map(place -> new Program(use, Element.INTEGER, place)))
+                .toList();
+    }
+
+    /** A use that changes what it is given would empty a field, and then throw. */
+    private static List<Program> stored(Program.Place place) {
+        List<Program> programs = new ArrayList<>();
+        for (Use use : Use.all()) {
+            if (use.home().isEmpty()
+                    && use.givesCollection()
+                    && Program.takesCollection(use)
+                    && !use.mentions("return")) {
+                for (Program.Source source : Program.Source.values()) {
+                    for (Program.Store store : Program.Store.values()) {
+                        Stream.of(Program.Change.values())
+                                .filter(change -> source != Program.Source.LOCAL || change != Program.Change.SOURCE)
+                                .forEach(change ->
+                                        programs.add(new Program(use, Element.INTEGER, place, source, store, change)));
+                    }
+                }
+            }
+        }
+        return programs;
+    }
+
+    private static List<Trials.Outcome> assertSound(List<Program> programs, Path directory) throws Exception {
+        List<Trials.Outcome> outcomes = Trials.of(programs, directory);
+        long read = outcomes.stream().filter(each -> each.refusals().isEmpty()).count();
+        System.out.println(read + " of " + outcomes.size() + " programs are read");
+
+        assertThat(Trials.faults(outcomes)).as("seed " + SEED).isEmpty();
+        assertThat(read).isGreaterThan(outcomes.size() / 5);
+        return outcomes;
+    }
+
+    @Tag("medium")
+    @Test
+    void a_slice_of_the_cross_is_refused_or_right(@TempDir Path directory) throws Exception {
+        List<Program> slice = new ArrayList<>();
+        for (List<Program> all :
+                List.of(withElements(), inPlaces(), stored(Program.Place.UPDATE), stored(Program.Place.INIT))) {
+            List<Program> shuffled = new ArrayList<>(all);
+            Collections.shuffle(shuffled, new Random(SEED));
+            slice.addAll(shuffled.subList(0, SLICE));
+        }
+
+        assertSound(slice, directory);
+    }
+
+    @Tag("heavy")
+    @Test
+    void every_type_of_elements_is_refused_or_right(@TempDir Path directory) throws Exception {
+        assertSound(withElements(), directory);
+    }
+
+    @Tag("heavy")
+    @Test
+    void every_place_is_refused_or_right(@TempDir Path directory) throws Exception {
+        assertSound(inPlaces(), directory);
+    }
+
+    @Tag("heavy")
+    @Test
+    void every_way_to_store_and_change_in_update_is_refused_or_right(@TempDir Path directory) throws Exception {
+        assertSound(stored(Program.Place.UPDATE), directory);
+    }
+
+    @Tag("heavy")
+    @Test
+    void every_way_to_store_in_init_and_change_is_refused_or_right(@TempDir Path directory) throws Exception {
+        assertSound(stored(Program.Place.INIT), directory);
+    }
+}
