@@ -283,7 +283,7 @@ public sealed interface Val {
     default void requireNoView() {
         if (this instanceof Opaque view && Collection.class.isAssignableFrom(view.type())) {
             throw new Unreadable(
-                    "a view of a map is used as a value; use a copy, as in Set.copyOf(map.keySet())",
+                    "a view of a map is used as a value; use a copy, from Set.copyOf or List.copyOf",
                     "keySet",
                     "values",
                     "entrySet");

@@ -91,7 +91,13 @@ class CrossTest {
     @Tag("heavy")
     @Test
     void every_place_is_refused_or_right(@TempDir Path directory) throws Exception {
-        assertSound(inPlaces(), directory);
+        List<Trials.Outcome> outcomes = assertSound(inPlaces(), directory);
+
+        assertThat(outcomes.stream()
+                        .filter(each -> !each.program().use().home().equals("unread"))
+                        .flatMap(each -> each.refusals().stream()))
+                .as("a method that a round may call is not refused by name in a constant")
+                .noneMatch(refusal -> refusal.matches("\\w+[.]\\S+ where a constant is computed.*"));
     }
 
     @Tag("heavy")

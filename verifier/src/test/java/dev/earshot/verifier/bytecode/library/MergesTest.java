@@ -69,7 +69,7 @@ class MergesTest {
         for (Element element : Element.values()) {
             merges.add(new Merge(
                     element,
-                    element.ordinal() % 2 == 0 ? "known.putAll(other)" : "other.forEach((q, v) -> known.put(q, v))"));
+                    merges.size() % 2 == 0 ? "known.putAll(other)" : "other.forEach((q, v) -> known.put(q, v))"));
         }
         merges.add(new Merge(Element.BOOLEAN, "other.forEach((q, v) -> known.merge(q, v, Boolean::logicalAnd))"));
         merges.add(new Merge(Element.SEALED, "other.forEach(known::putIfAbsent)"));

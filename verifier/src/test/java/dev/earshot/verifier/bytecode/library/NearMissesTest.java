@@ -44,15 +44,12 @@ class NearMissesTest {
             }
             """;
 
-    @TempDir
-    static Path directory;
-
     private static final Map<String, String> MEMBERS = new LinkedHashMap<>();
     private static final Map<String, Class<?>> COMPILED = new HashMap<>();
 
     /** Each class is on one line, and its variant on the next. */
     @BeforeAll
-    static void compile() throws IOException, ClassNotFoundException {
+    static void compile(@TempDir Path directory) throws IOException, ClassNotFoundException {
         Files.readString(Path.of("src", "test", "resources", "library", "refused.txt"))
                 .replaceAll("\\R +", " ")
                 .lines()
