@@ -1,8 +1,6 @@
 package dev.earshot.verifier.bytecode;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.Lines;
-import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Machine;
 import dev.earshot.verifier.bytecode.interpretation.Target;
@@ -12,7 +10,6 @@ import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Sort;
-import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
@@ -42,7 +39,7 @@ final class Output {
         Val.Process process = new Val.Process(p, view);
         machine.model.setSelf(process);
         Target target = new Target(Target.Kind.OUTPUT, Optional.of(p), null, null);
-        ClassFiles.Code code = machine.files.code(machine.files.selected(type, NAME, DESCRIPTOR));
+        ClassFiles.Code code = machine.files.code(type, NAME, DESCRIPTOR);
         Optional<Val> value = machine.readOnly(target, code, List.of(process), machine.model.symbolic(process));
         if (value.isEmpty() && machine.model.whole().isSequence()) {
             refuse(code, process);
@@ -50,18 +47,12 @@ final class Output {
         }
         if (value.isEmpty()) {
             isEmpty = false;
-            Purity.require(
-                    machine.files,
-                    machine.refusals,
-                    machine.model::isVariable,
-                    type,
-                    type,
-                    NAME,
-                    DESCRIPTOR,
-                    "output()");
+            new Purity(machine.files, machine.refusals, machine.model::isVariable, type, type, "output()")
+                    .require(code);
             return Optional.empty();
         }
-        isEmpty &= value.get() instanceof Val.Poison || present(value.get()) == Literal.FALSE;
+        isEmpty &= value.get() instanceof Val.Poison
+                || (value.get().datum() instanceof Datum.Maybe maybe && maybe.present() == Literal.FALSE);
         return Optional.of(List.copyOf(target.defined));
     }
 
@@ -77,12 +68,8 @@ final class Output {
             // the reasons were recorded before it threw
         }
         if (machine.refusals.mark() == known) {
-            machine.refusals.add(new Site(null, code, Lines.first(code.method())), why);
+            machine.refusals.add(code.start(), why);
         }
-    }
-
-    private static Term present(Val value) {
-        return value instanceof Val.Data data && data.datum() instanceof Datum.Maybe maybe ? maybe.present() : null;
     }
 
     /** What is to be told of it besides the claims. */

@@ -9,8 +9,7 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.TypeArguments;
 import dev.earshot.specs.parts.Part;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
-import dev.earshot.verifier.bytecode.classes.Lines;
-import dev.earshot.verifier.bytecode.classes.Site;
+import dev.earshot.verifier.bytecode.classes.FieldUses;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Constants;
@@ -139,8 +138,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                         && !Modifier.isStatic(modifiers)
                         && !field.isSynthetic()
                         && !isVariable(field)) {
-                    Object one = value(field, sample);
-                    Object two = value(field, other);
+                    Object one = Constants.value(field, sample);
+                    Object two = Constants.value(field, other);
                     if (!Constants.areSame(one, two)
                             && !new HeldRounds(sample, other, Content::same).areAlike(one, two)) {
                         throw new Unreadable("final field " + field.getName() + " is " + one + " in one process and "
@@ -148,15 +147,6 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                     }
                 }
             }
-        }
-    }
-
-    private static Object value(Field field, Object object) {
-        try {
-            field.setAccessible(true);
-            return field.get(object);
-        } catch (IllegalAccessException e) {
-            throw new AssertionError("an accessible field is not accessible: " + field, e);
         }
     }
 
@@ -220,8 +210,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
     private void requireAsInSample(Field field, Object owner, Val computed) {
         Structure.Builder values = Structure.of(1);
         model.parameterFields()
-                .forEach((parameter, function) ->
-                        values.set(function, new Value.Int(((Number) value(parameter, host.process())).longValue())));
+                .forEach((parameter, function) -> values.set(
+                        function, new Value.Int(((Number) Constants.value(parameter, host.process())).longValue())));
         Val actual = machine.constants.read(field, owner);
         Term term = Numbers.term(computed);
         boolean same = term != null && Numbers.term(actual) != null
@@ -230,9 +220,10 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
                         ? areSame(one.datum(), two.datum(), values.build())
                         : computed.equals(actual);
         if (!same && !(computed instanceof Val.Poison)) {
-            throw new Unreadable("field " + field.getName() + " of the process made here is " + value(field, owner)
-                    + ", which is not what the constructor computes from the parameters; make it a parameter"
-                    + " too");
+            throw new Unreadable(
+                    "field " + field.getName() + " of the process made here is " + Constants.value(field, owner)
+                            + ", which is not what the constructor computes from the parameters; make it a parameter"
+                            + " too");
         }
     }
 
@@ -267,7 +258,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
 
     private Object[] fieldsOf(P process) {
         return model.keys().stream()
-                .map(key -> value(PartField.of(key), model.owner(key).in(process)))
+                .map(key -> Constants.value(PartField.of(key), model.owner(key).in(process)))
                 .toArray();
     }
 
@@ -279,7 +270,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             Class<?> type, String name, String descriptor, List<Val> arguments, Map<Object, Val> heap) {
         ClassFiles.Code code = name.equals("<init>")
                 ? machine.files.constructor(type, descriptor)
-                : machine.files.code(machine.files.selected(type, name, descriptor));
+                : machine.files.code(type, name, descriptor);
         try {
             if (model.hasCollections() && (name.equals("init") || name.equals("update"))) {
                 iterations.ownership().enter(at(code, heap));
@@ -289,21 +280,14 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             // it always throws, which is an obligation that fails; what it would have done is of no importance
             heap.put(StackFrame.Sent.ADDRESSED, Val.bool(Literal.FALSE));
         } catch (Unreadable | IllegalArgumentException | ArithmeticException problem) {
-            machine.refusals.add(new Site(null, code, Lines.first(code.method())), Unreadable.of(problem));
+            machine.refusals.add(code.start(), Unreadable.of(problem));
         }
         return code;
     }
 
     private Call at(ClassFiles.Code code, Map<Object, Val> heap) {
         ClassFiles.Code written = machine.files.written(code);
-        return new Call(
-                machine,
-                written.method().name,
-                "",
-                List.of(),
-                heap,
-                Path.START,
-                new Site(null, written, Lines.first(written.method())));
+        return new Call(machine, written.method().name, "", List.of(), heap, Path.START, written.start());
     }
 
     /** The values of the state variables; after an error, those they had. */
@@ -316,11 +300,13 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             }
             values = model.values(heap);
         } catch (Unreadable problem) {
-            ClassFiles.Code written = machine.files.written(code);
-            machine.refusals.add(new Site(null, written, Lines.first(written.method())), problem);
-        } catch (Machine.NeverReturns never) {
             machine.refusals.add(
-                    at(code, heap).site(), new Unreadable("a list with null is stored; use Optional for its elements"));
+                    problem.field()
+                            .flatMap(FieldUses::first)
+                            .orElse(at(code, heap).site()),
+                    problem);
+        } catch (Machine.NeverReturns never) {
+            machine.refusals.add(at(code, heap).site(), "a list with null is stored; use Optional for its elements");
         }
         if (values != null) {
             return values;
@@ -366,7 +352,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         ClassFiles.Code send =
                 run(round.getClass(), "send", SEND, List.of(machine.constants.of(round), Val.Given.OUTBOX), sending);
         Term sends = Numbers.term(sending.get(StackFrame.Sent.ADDRESSED));
-        Datum message = sending.get(StackFrame.Sent.MESSAGE) instanceof Val.Data data ? data.datum() : null;
+        Datum message = sending.get(StackFrame.Sent.MESSAGE).datum();
         if (message == null && machine.refusals.all().isEmpty()) {
             throw new Unreadable("what round " + name + " sends is not data in every case");
         }
@@ -382,7 +368,7 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         Term whole = arrival.isEmpty() ? Literal.TRUE : Terms.forAll(p, Terms.implies(sends, Arrival.isWhole(message)));
         if (whole != Literal.TRUE) {
             String what = "what is sent holds no null, as what it is altered into does not";
-            CodePlace at = send.at(Lines.first(send.method()));
+            CodePlace at = send.start().place();
             defined.add(new Definedness(Definedness.Kind.DEFINED, at, List.of(), what, Optional.of(q), whole, false));
         }
         Received received = new Received(q, p, sends, message, arrival);
@@ -399,14 +385,14 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
         List<Coin> coins = Stream.concat(Stream.ofNullable(machine.target.commonCoin), machine.target.coins.stream())
                 .toList();
         branches.addAll(machine.target.branches());
-        values = handover.after(index, update.at(Lines.first(update.method())), p, values, defined);
+        values = handover.after(index, update.start().place(), p, values, defined);
         putOut.ifPresent(defined::addAll);
         Optional<List<Definedness>> waiting = enough.defined(index, round, process(p, view), p, received, operators);
         return new RoundRelation(
                 index,
                 name,
                 messageType(round.getClass()),
-                update.at(Lines.first(update.method())),
+                update.start().place(),
                 q,
                 p,
                 sends,
@@ -428,9 +414,8 @@ final class ProtocolReader<P extends RoundProcess<?, ?>> {
             return Optional.of(model.arriving(index));
         } catch (Unreadable problem) {
             machine.refusals.add(
-                    new Site(null, send, Lines.first(send.method())),
-                    new Unreadable(
-                            "the messages of round " + name + ", which may be altered: " + problem.getMessage()));
+                    send.start(), "the messages of round " + name + ", which may be altered: " + problem.getMessage());
+
             return Optional.empty();
         }
     }

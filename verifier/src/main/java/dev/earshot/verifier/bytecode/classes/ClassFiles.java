@@ -12,25 +12,20 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
@@ -62,6 +57,18 @@ public final class ClassFiles {
             return simple.replace('$', '.') + "." + name;
         }
 
+        /** Whether it is the {@code equals}, {@code hashCode} or {@code toString} that the compiler writes for a record. */
+        public boolean isOfRecord() {
+            return Stream.of(method.instructions.toArray())
+                    .anyMatch(each -> each instanceof InvokeDynamicInsnNode dynamic
+                            && dynamic.bsm.getOwner().equals("java/lang/runtime/ObjectMethods"));
+        }
+
+        /** Its first line, without a caller. */
+        public Site start() {
+            return new Site(null, this, Lines.first(method));
+        }
+
         public CodePlace at(int line) {
             String file = file().sourceFile;
             if (line > 0 && file != null) {
@@ -71,17 +78,12 @@ public final class ClassFiles {
         }
     }
 
-    private final Map<Class<?>, ClassNode> parsed = new HashMap<>();
+    private final Map<Class<?>, Optional<ClassNode>> parsed = new HashMap<>();
     private final Resolution resolution = new Resolution();
 
     /** The parsed class file, if there is one: not of arrays, primitives and classes made at run time. */
     Optional<ClassNode> of(Class<?> type) {
-        ClassNode known = parsed.get(type);
-        if (known == null && !parsed.containsKey(type)) {
-            known = parse(type);
-            parsed.put(type, known);
-        }
-        return Optional.ofNullable(known);
+        return parsed.computeIfAbsent(type, it -> parse(it, ClassReader.SKIP_FRAMES));
     }
 
     /**
@@ -101,20 +103,18 @@ public final class ClassFiles {
         }
     }
 
-    private static ClassNode parse(Class<?> type) {
-        if (type.isArray() || type.isPrimitive() || type.isHidden()) {
-            return null;
-        }
+    static Optional<ClassNode> parse(Class<?> type, int options) {
         String resource = type.getName().substring(type.getName().lastIndexOf('.') + 1) + ".class";
-        try (InputStream bytes = type.getResourceAsStream(resource)) {
+        boolean hasFile = !type.isArray() && !type.isPrimitive() && !type.isHidden();
+        try (InputStream bytes = hasFile ? type.getResourceAsStream(resource) : null) {
             if (bytes == null) {
-                return null;
+                return Optional.empty();
             }
             ClassNode node = new ClassNode();
-            new ClassReader(bytes).accept(node, ClassReader.SKIP_FRAMES);
-            return node;
+            new ClassReader(bytes).accept(node, options);
+            return Optional.of(node);
         } catch (IOException e) {
-            return null;
+            return Optional.empty();
         }
     }
 
@@ -130,6 +130,11 @@ public final class ClassFiles {
                 .orElseThrow(() -> missing(owner, method.getName(), descriptor));
     }
 
+    /** The code that a call on an object of exactly this class runs. */
+    public Code code(Class<?> receiver, String name, String descriptor) {
+        return code(selected(receiver, name, descriptor));
+    }
+
     /**
      * A constructor.
      *
@@ -137,6 +142,14 @@ public final class ClassFiles {
      */
     public Code constructor(Class<?> type, String descriptor) {
         return declared(type, "<init>", descriptor).orElseThrow(() -> missing(type, "<init>", descriptor));
+    }
+
+    /** The canonical constructor of a record. */
+    public Code canonical(Class<?> record) {
+        Type[] components = Stream.of(record.getRecordComponents())
+                .map(it -> Type.getType(it.getType()))
+                .toArray(Type[]::new);
+        return constructor(record, Type.getMethodDescriptor(Type.VOID_TYPE, components));
     }
 
     /** The static initialiser of a class, if there is one. */
@@ -232,6 +245,11 @@ public final class ClassFiles {
         return isOurs(type) && !isPlainJava(type);
     }
 
+    /** Whether the class is of the JDK or of the model, and so no author's. */
+    public static boolean isOfLibrary(Class<?> type) {
+        return isOfJdk(type) || isOfModel(type);
+    }
+
     /**
      * Whether this project has written the class in plain Java, to be read like an author's: base classes and slots.
      */
@@ -257,20 +275,23 @@ public final class ClassFiles {
                         RoundProcess.class.getProtectionDomain().getCodeSource());
     }
 
-    /** Whether it is one of the mutable collections that the reader knows. */
-    public static boolean isCollection(Class<?> type) {
-        return List.of(
-                        ArrayList.class,
-                        LinkedList.class,
-                        ArrayDeque.class,
-                        HashSet.class,
-                        LinkedHashSet.class,
-                        TreeSet.class,
-                        HashMap.class,
-                        LinkedHashMap.class,
-                        TreeMap.class,
-                        EnumMap.class)
-                .contains(type);
+    /** The class and all classes and interfaces that it extends or implements; {@code Object} too for an interface. */
+    public static Set<Class<?>> above(Class<?> type) {
+        Set<Class<?>> found = new LinkedHashSet<>();
+        for (Class<?> c = type; c != null; c = c.getSuperclass()) {
+            found.add(c);
+            for (Class<?> parent : c.getInterfaces()) {
+                found.addAll(above(parent));
+            }
+        }
+        found.add(Object.class);
+        return found;
+    }
+
+    /** The name of the type without its package. */
+    public static String simpleName(Type type) {
+        String name = type.getClassName();
+        return name.substring(name.lastIndexOf('.') + 1).replace('$', '.');
     }
 
     /** Whether it is a named class of the author that is no record, and whose objects a process can own. */

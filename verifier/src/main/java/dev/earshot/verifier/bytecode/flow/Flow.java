@@ -45,9 +45,10 @@ public final class Flow {
         doom();
         for (TryCatchBlockNode handler : method.tryCatchBlocks) {
             if (!blocks.get(labels.get(handler.handler)).doomed) {
-                Unreadable problem = new Unreadable(
-                        "try/catch or try/finally; test for the condition instead of catching the exception", "try");
-                throw new Unreadable.At(problem, labels.get(handler.start));
+                throw new Unreadable(
+                                "try/catch or try/finally; test for the condition instead of catching the exception",
+                                "try")
+                        .at(labels.get(handler.start));
             }
         }
     }
@@ -55,7 +56,7 @@ public final class Flow {
     /**
      * The region of the method. Handlers that only throw again are left out.
      *
-     * @throws Unreadable.At if exceptions are caught, or a loop has two entries
+     * @throws Unreadable if exceptions are caught, or a loop has two entries
      */
     public static Region of(MethodNode method) {
         Flow flow = new Flow(method);
@@ -82,16 +83,23 @@ public final class Flow {
         return opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN;
     }
 
+    /** Whether the next instruction may run after this one. */
+    static boolean goesOn(AbstractInsnNode instruction) {
+        int opcode = instruction.getOpcode();
+        return jumps(instruction) == null
+                ? !isReturn(opcode) && opcode != Opcodes.ATHROW
+                : instruction instanceof JumpInsnNode && opcode != Opcodes.GOTO;
+    }
+
     private void split(List<TryCatchBlockNode> handlers) {
         blocks.put(0, new Block());
         handlers.forEach(handler -> blocks.putIfAbsent(labels.get(handler.handler), new Block()));
         for (int i = 0; i < instructions.length; i++) {
             List<LabelNode> jumps = jumps(instructions[i]);
-            int opcode = instructions[i].getOpcode();
             if (jumps != null) {
                 jumps.forEach(label -> blocks.putIfAbsent(labels.get(label), new Block()));
             }
-            if ((jumps != null || isReturn(opcode) || opcode == Opcodes.ATHROW) && i + 1 < instructions.length) {
+            if ((jumps != null || !goesOn(instructions[i])) && i + 1 < instructions.length) {
                 blocks.putIfAbsent(i + 1, new Block());
             }
         }
@@ -106,12 +114,9 @@ public final class Flow {
         if (jumps != null) {
             jumps.forEach(label -> block.branches.add(labels.get(label)));
         }
-        boolean goesOn = jumps == null
-                ? !isReturn(opcode) && opcode != Opcodes.ATHROW
-                : last instanceof JumpInsnNode && opcode != Opcodes.GOTO;
         if (isReturn(opcode)) {
             block.branches.add(RETURN);
-        } else if (goesOn && following != null) {
+        } else if (goesOn(last) && following != null) {
             block.branches.add(following);
         }
     }
@@ -210,9 +215,8 @@ public final class Flow {
                 headers.add(entry);
             }
             if (headers.size() != 1) {
-                throw new Unreadable.At(
-                        new Unreadable("a loop that is entered in two places; loop with for (M m : in)"),
-                        component.iterator().next());
+                throw new Unreadable("a loop that is entered in two places; loop with for (M m : in)")
+                        .at(component.iterator().next());
             }
             loops.put(headers.iterator().next(), component);
         }

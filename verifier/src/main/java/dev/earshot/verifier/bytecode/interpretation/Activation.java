@@ -4,6 +4,7 @@ import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.flow.Flow;
 import dev.earshot.verifier.bytecode.flow.FlowNode;
 import dev.earshot.verifier.bytecode.flow.Region;
 import dev.earshot.verifier.bytecode.values.BranchTree;
@@ -108,8 +109,8 @@ final class Activation {
         Region region;
         try {
             region = machine.region(code);
-        } catch (Unreadable.At problem) {
-            machine.refusals.add(site(problem.instruction()), problem.problem());
+        } catch (Unreadable problem) {
+            machine.refusals.add(site(problem.instruction()), problem);
             return new Val.Poison(Math.max(1, Type.getReturnType(method.desc).getSize()));
         }
         StackFrame left = execute(region, entry, start).ends().get(region.end);
@@ -250,9 +251,9 @@ final class Activation {
                     continue;
                 }
                 Step step = new Step(this, frame, path, site(i));
-                if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+                if (Flow.isReturn(opcode)) {
                     leave(opcode, frame, step);
-                } else if (Jumps.isJump(instruction)) {
+                } else if (Flow.jumps(instruction) != null) {
                     List<Term> conditions = Jumps.conditions(step, instruction);
                     if (tests.containsKey(node)) {
                         conditions = tests.get(node).apply(conditions);

@@ -1,8 +1,9 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.classes.Refusals;
 import dev.earshot.verifier.bytecode.classes.Site;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
-import dev.earshot.verifier.bytecode.values.Conditionals;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Numbers;
@@ -38,6 +39,50 @@ public record Call(
         return arguments.get(index);
     }
 
+    public Target target() {
+        return machine.target;
+    }
+
+    public Model model() {
+        return machine.model;
+    }
+
+    public ClassFiles files() {
+        return machine.files;
+    }
+
+    public Refusals refusals() {
+        return machine.refusals;
+    }
+
+    /** A refusal that points at this call. */
+    public Unreadable refusal(String message) {
+        return new Unreadable(message, name);
+    }
+
+    /** The argument that is not null, or its datum, as that kind; the method has no meaning for any other. */
+    public <T> T as(Class<T> kind, int index) {
+        Object operand = Datum.class.isAssignableFrom(kind) ? datum(index) : nonNull(index);
+        if (!kind.isInstance(operand)) {
+            throw refusalOf(argument(index));
+        }
+        return kind.cast(operand);
+    }
+
+    public Unreadable refusalOf(Val operand) {
+        return refusal(name + " of " + Describe.kind(operand));
+    }
+
+    /** Reads the code in place of this call; null for void. */
+    public Val inline(ClassFiles.Code code) {
+        return machine.call(code, arguments, heap, path, site);
+    }
+
+    /** A call of another method at the same place. */
+    Call of(String method, String type, List<Val> values) {
+        return new Call(machine, method, type, values, heap, path, site);
+    }
+
     /** The same call under another name. */
     public Call named(String other) {
         return new Call(machine, other, descriptor, arguments, heap, path, site);
@@ -50,6 +95,11 @@ public record Call(
     /** The same call on another heap. */
     public Call in(Map<Object, Val> other) {
         return new Call(machine, name, descriptor, arguments, other, path, site);
+    }
+
+    /** The same call on a copy of the heap. */
+    public Call apart() {
+        return in(new LinkedHashMap<>(heap));
     }
 
     public Call on(Path other) {
@@ -86,6 +136,7 @@ public record Call(
         if (machine.iteration.snapshot(this, value) instanceof Val.Data data) {
             return data.datum();
         }
+        value.requireNoView();
         throw new Unreadable(name + " is used on " + Describe.kind(value) + ", of which nothing is known", name);
     }
 
@@ -99,8 +150,7 @@ public record Call(
                 ? Numbers.asInt(value)
                 : sort == Sort.BOOL ? Numbers.asBool(value) : Numbers.term(value);
         if (term == null || !term.sort().equals(sort)) {
-            throw new Unreadable(
-                    name + " is used on " + Describe.kind(value) + ", where " + sort + " is expected", name);
+            throw refusal(name + " is used on " + Describe.kind(value) + ", where " + sort + " is expected");
         }
         return term;
     }
@@ -119,12 +169,7 @@ public record Call(
             return null;
         }
         if (!own.equals(heap)) {
-            StackFrame taken = new StackFrame(0, own);
-            StackFrame skipped = new StackFrame(0, heap);
-            heap.putAll(StackFrame.choose(
-                            List.of(taken, skipped),
-                            slot -> Conditionals.join(guard, slot.apply(taken), slot.apply(skipped)))
-                    .heap);
+            heap.putAll(StackFrame.join(guard, new StackFrame(0, own), new StackFrame(0, heap)).heap);
         }
         return result == null ? Val.Poison.WORD : result;
     }

@@ -22,15 +22,12 @@ import java.util.Optional;
 
 /** Casts and {@code instanceof}. */
 public final class Casts {
-    /** The library's classes whose objects are known by their order only. */
-    static final List<Class<?>> VALUES = List.of(String.class);
 
     private Casts() {}
 
     /** When the value is an instance of the class. */
-    static Term isInstance(Step step, Val value, String internalName) {
-        Class<?> type = ClassFiles.load(internalName, step.activation().code.owner());
-        return Terms.and(value.isSet(), fits(step.machine(), value.target(), type));
+    public static Term isInstance(Machine machine, Val value, Class<?> type) {
+        return Terms.and(value.isSet(), fits(machine, value.target(), type));
     }
 
     private static Term fits(Machine machine, Val value, Class<?> type) {
@@ -48,7 +45,7 @@ public final class Casts {
     }
 
     private static Term isOf(Machine machine, Val value, Class<?> type) {
-        if (value instanceof Val.Data data && data.datum() instanceof Datum.Choice choice) {
+        if (value.datum() instanceof Datum.Choice choice) {
             List<Term> guards = new ArrayList<>();
             for (Datum.Case each : choice.cases()) {
                 if (type.isAssignableFrom(each.type())) {
@@ -89,9 +86,7 @@ public final class Casts {
         }
         Class<?> type = value instanceof Val.Cell cell
                 ? cell.type()
-                : value instanceof Val.Data data && data.datum() instanceof Datum.Product product
-                        ? product.type()
-                        : null;
+                : value.datum() instanceof Datum.Product product ? product.type() : null;
         return type != null && !type.isRecord() && ClassFiles.isHelper(type) ? type : null;
     }
 
@@ -106,7 +101,7 @@ public final class Casts {
         if (value instanceof Val.Cell cell) {
             return cell.type();
         }
-        if (value instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed) {
+        if (value.datum() instanceof Datum.Keyed keyed) {
             return keyed.origin().type();
         }
         if (value instanceof Val.Either either) {
@@ -149,7 +144,10 @@ public final class Casts {
             return given(value);
         }
         if (data.datum() instanceof Datum.Atom atom) {
-            return atom.term().sort() instanceof Sort.Values values ? ofValues(values) : Convert.box(atom.type());
+            // of the values that are known by their order only, strings alone have a known class
+            return atom.term().sort() instanceof Sort.Values values
+                    ? values.name().equals("String") ? String.class : null
+                    : Convert.box(atom.type());
         }
         if (data.datum() instanceof Datum.Product product) {
             return product.type();
@@ -163,21 +161,7 @@ public final class Casts {
         return data.datum() instanceof Datum.Maybe ? Optional.class : Object.class;
     }
 
-    /** The class of the values of a sort that is named for its class; null of a type variable. */
-    private static Class<?> ofValues(Sort.Values sort) {
-        return VALUES.stream()
-                .filter(type -> type.getSimpleName().equals(sort.name()))
-                .findFirst()
-                .orElse(null);
-    }
-
     /** The value as an instance of the class; that it is one is an obligation, where it is not clear. */
-    static Val cast(Step step, Val value, String internalName) {
-
-        Class<?> type = ClassFiles.load(internalName, step.activation().code.owner());
-        return cast(step.call("a cast", "", List.of(value)), value, type);
-    }
-
     public static Val cast(Call call, Val value, Class<?> type) {
         if (type == Object.class || value instanceof Val.Poison || value instanceof Val.Clash) {
             return value;

@@ -7,6 +7,7 @@ import dev.earshot.specs.types.RecordClass;
 import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Numbers;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -49,23 +50,32 @@ public final class Constants {
 
     /** What the field holds; the object is null for a static field. */
     public Val read(Field field, Object object) {
-        try {
-            field.setAccessible(true);
-            Object value = field.get(object);
+        return read(field, object, value -> {
             if (field.isSynthetic() && field.getName().startsWith("$SwitchMap$") && value instanceof int[] table) {
                 return new Val.SwitchTable(table);
             }
             Val result = of(value);
             boolean primitive = field.getType().isPrimitive() && Numbers.term(result) != null;
             return primitive ? Val.of(Numbers.term(result), width(field.getType())) : result;
+        });
+    }
+
+    /** The live object in the field. */
+    public static Object value(Field field, Object object) {
+        return read(field, object, value -> value);
+    }
+
+    private static <T> T read(Field field, Object object, java.util.function.Function<Object, T> conversion) {
+        try {
+            field.setAccessible(true);
+            return conversion.apply(field.get(object));
         } catch (IllegalAccessException | RuntimeException e) {
-            if (e instanceof Unreadable problem) {
-                throw problem;
-            }
-            throw new Unreadable(
-                    "field " + field.getName() + " cannot be read by reflection; open its package to"
-                            + " dev.earshot.verifier",
-                    field.getName());
+            throw e instanceof Unreadable problem
+                    ? problem
+                    : new Unreadable(
+                            "field " + field.getName()
+                                    + " cannot be read by reflection; open its package to dev.earshot.verifier",
+                            field.getName());
         }
     }
 
@@ -87,7 +97,7 @@ public final class Constants {
                     : value;
         }
         if (value instanceof Val.Live live
-                && (ClassFiles.isCollection(live.object().getClass())
+                && (Library.isCollection(live.object().getClass())
                         || live.object() instanceof EnumSet<?>
                         || live.object().getClass().isArray())
                 && owners.put(live.object(), field) == null) {
@@ -137,7 +147,8 @@ public final class Constants {
         return keyed.from(keyed.origin().sharedWith(sharers));
     }
 
-    private static Class<?> width(Class<?> type) {
+    /** The type on the stack. */
+    static Class<?> width(Class<?> type) {
         return type == long.class || type == boolean.class ? type : int.class;
     }
 
@@ -208,10 +219,7 @@ public final class Constants {
         if (object instanceof Float || object instanceof Double) {
             throw Instructions.floating();
         }
-        if ((object instanceof List<?> || object instanceof Set<?> || object instanceof Map<?, ?>)
-                && object.getClass()
-                        .getName()
-                        .matches("java\\.util\\.(ImmutableCollections\\$|Collections\\$(Empty|Singleton)).*")) {
+        if (Library.isImmutable(object.getClass())) {
             return keyed(object, Datum.Origin.of(object.getClass()).family(), Set.of(Datum.Origin.FOREIGN));
         }
         return object instanceof Record record ? product(record) : null;

@@ -4,10 +4,12 @@ import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.types.ObjectClass;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.values.Convert;
 import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
+import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Field;
@@ -24,15 +26,14 @@ import org.objectweb.asm.tree.MethodInsnNode;
 public final class Construction {
     private Construction() {}
 
-    static Val allocate(Step step, String internalName) {
-        Class<?> type = ClassFiles.load(internalName, step.activation().code.owner());
+    static Val.Allocated allocate(Machine machine, Class<?> type) {
         if (type.isAnonymousClass()) {
             throw new Unreadable(
                     "an anonymous class; only records are made in rounds and claims: write a lambda or a record",
                     "new");
         }
-        boolean isPart = RoundProcess.class.isAssignableFrom(type) && step.machine().target.inConstructor;
-        if (!isPart && !type.isRecord() && !ClassFiles.isCollection(type) && !ClassFiles.isHelper(type)) {
+        boolean isPart = RoundProcess.class.isAssignableFrom(type) && machine.target.inConstructor;
+        if (!isPart && !type.isRecord() && !Library.isCollection(type) && !ClassFiles.isHelper(type)) {
             throw new Unreadable(
                     "new " + type.getSimpleName()
                             + "; only your own classes, arrays, lists, sets and maps are made in rounds and claims: "
@@ -41,13 +42,12 @@ public final class Construction {
                                     : "use one of those"),
                     type.getSimpleName());
         }
-        return new Val.Allocated(step.machine().number(), type);
+        return new Val.Allocated(machine.number(), type);
     }
 
     /** A constructor: the finished record takes the place of the object that was allocated. */
     static Val construct(Step step, MethodInsnNode instruction, List<Val> arguments) {
-        Class<?> owner =
-                ClassFiles.load(instruction.owner, step.activation().code.owner());
+        Class<?> owner = step.load(instruction.owner);
         if (owner == Record.class || owner == Object.class || owner == RoundProcess.class) {
             return Val.Poison.WORD;
         }
@@ -59,7 +59,7 @@ public final class Construction {
             return Val.Poison.WORD;
         }
         if (chained) {
-            Invocations.inline(call, step.machine().files.constructor(owner, instruction.desc));
+            call.inline(step.machine().files.constructor(owner, instruction.desc));
             return Val.Poison.WORD;
         }
         throw new Unreadable("new " + owner.getSimpleName(), owner.getSimpleName());
@@ -84,8 +84,7 @@ public final class Construction {
                                             .map(field -> zero(field.getType()))
                                             .toList()),
                                     allocated.type()));
-            Invocations.inline(
-                    call.with(arguments), call.machine().files.constructor(allocated.type(), call.descriptor()));
+            call.with(arguments).inline(call.files().constructor(allocated.type(), call.descriptor()));
             return arguments.get(0);
         }
         if (!allocated.type().isRecord()) {
@@ -96,9 +95,9 @@ public final class Construction {
                                     call.arguments().subList(1, call.arguments().size())),
                             allocated.type());
         }
-        Call before = call.in(new LinkedHashMap<>(call.heap()));
+        Call before = call.apart();
         Val made = record(call, allocated);
-        if (made instanceof Val.Data data && call.machine().target.kind != Target.Kind.CLAIM) {
+        if (made instanceof Val.Data data && call.target().kind != Target.Kind.CLAIM) {
             RecordCopies.require(before, (Datum.Product) data.datum());
         }
         return made;
@@ -110,7 +109,7 @@ public final class Construction {
         for (RecordComponent component : declared) {
             call.heap().put(place(allocated, component), zero(component.getType()));
         }
-        Invocations.inline(call, call.machine().files.constructor(allocated.type(), call.descriptor()));
+        call.inline(call.files().constructor(allocated.type(), call.descriptor()));
         List<Datum> components = new ArrayList<>();
         boolean poisoned = false;
         for (RecordComponent component : declared) {
@@ -126,9 +125,8 @@ public final class Construction {
     }
 
     private static Datum data(Val value, String component, Class<?> type) {
-        if (value instanceof Val.Clash clash) {
-            throw new Unreadable(clash.message(), component);
-        }
+        value.requireUsable(component);
+        value.requireNoView();
         if (value instanceof Val.Cases) {
             return ((Val.Data) Convert.ofCases(value)).datum();
         }
@@ -141,13 +139,8 @@ public final class Construction {
 
     /** What Java gives to a field that is not set. */
     static Val zero(Class<?> type) {
-        if (type == boolean.class) {
-            return Val.bool(Literal.FALSE);
-        }
-        if (type.isPrimitive()) {
-            return Val.of(Terms.integer(0), type == long.class ? long.class : int.class);
-        }
-        return Val.Data.NULL;
+        Term zero = type == boolean.class ? Literal.FALSE : Terms.integer(0);
+        return type.isPrimitive() ? Val.of(zero, Constants.width(type)) : Val.Data.NULL;
     }
 
     /** The fields of a process before its constructor runs. */

@@ -16,23 +16,15 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.TableSwitchInsnNode;
 
 /** The condition of each branch of a jump. */
 public final class Jumps {
-    private static final IntComparison[] COMPARISONS = {
-        IntComparison.EQ, IntComparison.NE, IntComparison.LT, IntComparison.GE, IntComparison.GT, IntComparison.LE
-    };
+    /** In the order of their opcodes. */
+    private static final IntComparison[] COMPARISONS = IntComparison.values();
 
     private Jumps() {}
-
-    static boolean isJump(AbstractInsnNode instruction) {
-        return instruction instanceof JumpInsnNode
-                || instruction instanceof TableSwitchInsnNode
-                || instruction instanceof LookupSwitchInsnNode;
-    }
 
     /** The condition of each branch, in the order of the node's branches. */
     static List<Term> conditions(Step step, AbstractInsnNode instruction) {

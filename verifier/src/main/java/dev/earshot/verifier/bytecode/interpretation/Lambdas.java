@@ -159,28 +159,18 @@ public final class Lambdas {
 
     /** What an object of the functional interface gives for the values, called as the library calls it. */
     public static Val apply(Call call, Class<?> functional, Val function, List<Val> values) {
-        if (function instanceof Val.Clash clash) {
-            throw new Unreadable(clash.message());
-        }
+        function.requireUsable();
         Val target = call.machine().dereference(function, call.name(), call);
         if (target instanceof Val.Poison) {
             return target;
         }
         if (!(target instanceof Val.Lambda) && !isObject(target)) {
-            throw new Unreadable("the function given to " + call.name() + " is " + Describe.kind(target), call.name());
+            throw call.refusal("the function given to " + call.name() + " is " + Describe.kind(target));
         }
         Method method = functional(functional);
         List<Val> arguments = new ArrayList<>(List.of(target));
         arguments.addAll(values);
-        Call of = new Call(
-                call.machine(),
-                method.getName(),
-                Type.getMethodDescriptor(method),
-                arguments,
-                call.heap(),
-                call.path(),
-                call.site());
-        return Invocations.ofObject(of, functional);
+        return Invocations.ofObject(call.of(method.getName(), Type.getMethodDescriptor(method), arguments), functional);
     }
 
     private static boolean isObject(Val target) {
@@ -196,11 +186,10 @@ public final class Lambdas {
         if (runs) {
             return run(call, lambda);
         }
-        Method body = call.machine()
-                .files
+        Method body = call.files()
                 .defaulted(shape.interfaces(), named)
-                .orElseThrow(() -> new Unreadable(
-                        "a call of " + call.name() + " on a lambda, which has no such method of its own", call.name()));
+                .orElseThrow(() ->
+                        call.refusal("a call of " + call.name() + " on a lambda, which has no such method of its own"));
         return Invocations.run(call, body);
     }
 
@@ -236,16 +225,10 @@ public final class Lambdas {
     }
 
     private static Val constructed(Call call, Val.Handle handle, List<Val> arguments) {
-        if (!handle.owner().isRecord()
-                && !ClassFiles.isCollection(handle.owner())
-                && !ClassFiles.isHelper(handle.owner())) {
-            throw new Unreadable(
-                    "new " + handle.owner().getSimpleName() + "; only records are made in rounds and claims");
-        }
-        Val.Allocated allocated = new Val.Allocated(call.machine().number(), handle.owner());
+        Val.Allocated allocated = Construction.allocate(call.machine(), handle.owner());
         List<Val> all = new ArrayList<>(List.of(allocated));
         all.addAll(arguments);
-        return Construction.constructed(named(call, handle, all), allocated);
+        return Construction.constructed(call.of(handle.name(), handle.descriptor(), all), allocated);
     }
 
     private static Val invoked(Call call, Val.Handle handle, List<Val> arguments) {
@@ -253,20 +236,13 @@ public final class Lambdas {
             if (argument instanceof Val.Poison) {
                 return argument;
             }
-            if (argument instanceof Val.Clash clash) {
-                throw new Unreadable(clash.message());
-            }
+            argument.requireUsable();
         }
-        Call of = named(call, handle, arguments);
+        Call of = call.of(handle.name(), handle.descriptor(), arguments);
         return switch (handle.tag()) {
             case Opcodes.H_INVOKESTATIC -> Invocations.ofClass(of, handle.owner());
             case Opcodes.H_INVOKESPECIAL -> Invocations.special(of, handle.caller(), handle.owner());
             default -> Invocations.ofObject(of, handle.owner());
         };
-    }
-
-    private static Call named(Call call, Val.Handle handle, List<Val> arguments) {
-        return new Call(
-                call.machine(), handle.name(), handle.descriptor(), arguments, call.heap(), call.path(), call.site());
     }
 }

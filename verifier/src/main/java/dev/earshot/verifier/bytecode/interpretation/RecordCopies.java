@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
+import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
@@ -10,11 +11,9 @@ import dev.earshot.verifier.transition.Datum;
 import dev.earshot.verifier.transition.Definedness;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
-import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Engines copy a record with mutable parts by its canonical constructor, which must accept its own result unchanged. */
@@ -24,14 +23,10 @@ final class RecordCopies {
 
     /** Adds that obligation for the record that this call of a constructor has made. */
     static void require(Call call, Datum.Product made) {
-        if (!isCopied(made)) {
+        if (Datums.all(made).noneMatch(it -> it instanceof Datum.Keyed || Casts.isHelper(new Val.Data(it)))) {
             return;
         }
-        String canonical = Type.getMethodDescriptor(
-                Type.VOID_TYPE,
-                Arrays.stream(made.type().getRecordComponents())
-                        .map(it -> Type.getType(it.getType()))
-                        .toArray(Type[]::new));
+        String canonical = call.files().canonical(made.type()).method().desc;
         boolean isRepeated = call.descriptor().equals(canonical) && holdsItsArguments(call, made);
         if (isRepeated && callsOnlySuper(call, made)) {
             return;
@@ -42,8 +37,7 @@ final class RecordCopies {
         Val.Allocated allocated = new Val.Allocated(machine.number(), made.type());
         List<Val> arguments = new ArrayList<>(List.of(allocated));
         made.components().forEach(part -> arguments.add(new Val.Data(part)));
-        Call copying = new Call(
-                machine, call.name(), canonical, arguments, new LinkedHashMap<>(call.heap()), Path.START, call.site());
+        Call copying = call.of(call.name(), canonical, arguments).apart().on(Path.START);
         List<Term> conditions = new ArrayList<>();
         int refused = machine.refusals.mark();
         machine.target = again;
@@ -71,19 +65,8 @@ final class RecordCopies {
                 false);
     }
 
-    private static boolean isCopied(Datum datum) {
-        return datum instanceof Datum.Keyed
-                || Casts.isHelper(new Val.Data(datum))
-                || (datum instanceof Datum.Maybe maybe && isCopied(maybe.content()))
-                || (datum instanceof Datum.Table table && isCopied(table.content()))
-                || (datum instanceof Datum.Choice choice
-                        && choice.cases().stream().anyMatch(it -> isCopied(it.content())))
-                || (datum instanceof Datum.Product product
-                        && product.components().stream().anyMatch(RecordCopies::isCopied));
-    }
-
     private static boolean callsOnlySuper(Call call, Datum.Product made) {
-        var constructor = call.machine().files.constructor(made.type(), call.descriptor());
+        var constructor = call.files().constructor(made.type(), call.descriptor());
         return Arrays.stream(constructor.method().instructions.toArray())
                 .noneMatch(it -> it instanceof MethodInsnNode called && !called.owner.equals("java/lang/Record"));
     }
@@ -96,7 +79,7 @@ final class RecordCopies {
     }
 
     private static Term equal(Call call, Datum.Product made, Val copy) {
-        if (!(copy instanceof Val.Data data && data.datum() instanceof Datum.Product product)) {
+        if (!(copy.datum() instanceof Datum.Product product)) {
             return Literal.FALSE;
         }
         List<Term> equal = new ArrayList<>();

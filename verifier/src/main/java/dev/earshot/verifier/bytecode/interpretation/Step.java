@@ -1,7 +1,7 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Site;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -26,13 +26,14 @@ record Step(Activation activation, StackFrame frame, Path path, Site site) {
             }
         }
         return machine().attempt(size, site, () -> {
-            for (Val operand : operands) {
-                if (operand instanceof Val.Clash clash) {
-                    throw new Unreadable(clash.message());
-                }
-            }
+            operands.forEach(Val::requireUsable);
             return computation.get();
         });
+    }
+
+    /** The class with this internal name, as the code sees it. */
+    Class<?> load(String internalName) {
+        return ClassFiles.load(internalName, activation.code.owner());
     }
 
     Call call(String name, String descriptor, List<Val> arguments) {

@@ -100,7 +100,10 @@ final class ArrayAccess {
         Val array = call.nonNull(0);
         return switch (call.name() + "/" + method.getParameterCount()) {
             case "stream/1" -> Cursors.open(call, method.getReturnType(), array);
-            case "asList/1" -> new Val.Sequence(Sources.runs(call, Store.snapshot(call, array)));
+            case "asList/1" -> {
+                Val shown = Store.snapshot(call, array);
+                yield new Val.Sequence(Sources.runs(call, shown), Store.sharers(call, shown));
+            }
             case "equals/2" ->
                 Val.bool(Maps.equal(
                         call, Store.keyed(call, array), Store.keyed(call, Maps.present(call, call.argument(1)))));
@@ -110,8 +113,7 @@ final class ArrayAccess {
                 Store.write(
                         call,
                         array,
-                        new Val.Data(
-                                content.with(content.extent(), call.datum(element(call, content, call.argument(1))))));
+                        content.with(content.extent(), call.datum(element(call, content, call.argument(1)))));
                 yield Val.Poison.WORD;
             }
             case "setAll/2" -> {
@@ -164,9 +166,9 @@ final class ArrayAccess {
         Term offset = Terms.sub(target.variables().get(0), to);
         Datum value = Keys.either(
                 Terms.and(Terms.le(Terms.integer(0), offset), Terms.lt(offset, length)),
-                Keys.find(source, Keys.index(Terms.add(from, offset))).value(),
+                Keys.at(source, Terms.add(from, offset)),
                 target.value());
-        Store.write(call, call.nonNull(2), new Val.Data(target.with(target.extent(), value)));
+        Store.write(call, call.nonNull(2), target.with(target.extent(), value));
         return Val.Poison.WORD;
     }
 

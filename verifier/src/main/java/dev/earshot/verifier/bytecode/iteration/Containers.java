@@ -2,8 +2,8 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
-import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
+import dev.earshot.verifier.bytecode.library.Library;
 import dev.earshot.verifier.bytecode.models.CollectionsModel;
 import dev.earshot.verifier.bytecode.models.MapModel;
 import dev.earshot.verifier.bytecode.values.Keys;
@@ -18,8 +18,6 @@ import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +33,7 @@ final class Containers {
     static Val construct(Call call, Class<?> type) {
         Type[] parameters = Type.getArgumentTypes(call.descriptor());
         String taken = parameters.length == 0 ? "" : parameters[0].getClassName();
-        if (parameters.length > 1
-                || taken.equals(Comparator.class.getName())
-                || (type == EnumMap.class && taken.equals(Map.class.getName()))) {
+        if (Library.row(type, "<init>", call.descriptor(), false).isEmpty()) {
             throw new Unreadable(
                     "this constructor of " + type.getSimpleName()
                             + "; use a HashSet or HashMap without arguments, and sort where the order matters",
@@ -59,10 +55,11 @@ final class Containers {
 
     private static Val copy(Call call, Class<?> type, Val source) {
         Datum.Origin origin = Datum.Origin.of(type);
-        if (Store.read(call, source) instanceof Val.Data data
-                && data.datum() instanceof Datum.Keyed keyed
+        if (Store.read(call, source).datum() instanceof Datum.Keyed keyed
                 && keyed.origin().family() == origin.family()
-                && (!origin.isSorted() || keyed.key() instanceof Datum.Atom)
+                && (!origin.isSorted()
+                        || (keyed.key() instanceof Datum.Atom key
+                                && Sort.isOrdered(key.term().sort())))
                 && !(origin.isIndexed() && keyed.extent() instanceof Literal)) {
             return Store.allocate(call, Store.shallow(call, source).from(origin));
         }
@@ -91,7 +88,7 @@ final class Containers {
         return switch (method.getName()) {
             case "of", "emptyList", "emptySet", "emptyMap", "singleton", "singletonList", "singletonMap" ->
                 owner == EnumSet.class && method.isVarArgs() ? null : call -> listed(call, method);
-            case "copyOf" -> owner == EnumSet.class ? null : call -> frozen(call, copy(call, result, call.nonNull(0)));
+            case "copyOf" -> call -> frozen(call, copy(call, result, call.nonNull(0)));
             case "allOf" ->
                 call -> {
                     if (!(call.nonNull(0) instanceof Val.Live live
@@ -128,23 +125,17 @@ final class Containers {
         };
     }
 
-    /** The JDK may search either collection. Only null, or an author's own equals, would show which. */
+    /** The JDK may search either collection. Only a key that is refused would show which. */
     private static Val disjoint(Call call) {
-        for (Val side : List.of(call.nonNull(0), call.nonNull(1))) {
-            for (Run run : withoutNull(call, Sources.runs(call, side))) {
-                if (run.element() instanceof Val.Data data) {
-                    Equality.requireBuiltIn(call, data.datum(), "leave that equals out");
-                    Equality.requireBuiltInHash(call, data.datum());
-                }
-            }
-        }
+        Maps.requireKeys(call, call.nonNull(0), call.nonNull(1));
+        Maps.requireKeys(call, call.nonNull(1), call.nonNull(0));
         return Models.of(call, CollectionsModel.class);
     }
 
     private static Val unmodifiable(Call call) {
         Val content = Store.snapshot(call, call.nonNull(0));
         // the wrapper is of another class than what it wraps
-        if (content instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed) {
+        if (content.datum() instanceof Datum.Keyed keyed) {
             Datum.Origin inner = keyed.origin();
             return new Val.Data(keyed.from(new Datum.Origin(inner.family(), inner.mayCompare(), inner.sharers())));
         }
@@ -156,14 +147,12 @@ final class Containers {
     private static Val frozen(Call call, Val fresh) {
         Val content = Store.read(call, fresh);
         if (content instanceof Val.Sequence list) {
-            return new Val.Sequence(withoutNull(call, list.runs()));
+            return new Val.Sequence(Sequences.flatMap(
+                    call,
+                    list.runs(),
+                    (inner, element) -> List.of(Run.of(Literal.TRUE, Maps.present(inner, element)))));
         }
         return content instanceof Val.Poison ? content : Store.immutable(Store.keyed(call, fresh));
-    }
-
-    private static List<Run> withoutNull(Call call, List<Run> runs) {
-        return Sequences.flatMap(
-                call, runs, (inner, element) -> List.of(Run.of(Literal.TRUE, Maps.present(inner, element))));
     }
 
     /** A collection of the arguments. */
@@ -202,7 +191,7 @@ final class Containers {
         if (call.arguments().stream().anyMatch(each -> Store.read(call, each) instanceof Val.Poison)) {
             return new Val.Poison(method.getReturnType() == long.class ? 2 : 1);
         }
-        if (self instanceof Val.Data data && data.datum() instanceof Datum.Product entry) {
+        if (self.datum() instanceof Datum.Product entry) {
             return Entries.operate(call, entry);
         }
         if (self instanceof Val.Opaque view) {
@@ -210,9 +199,8 @@ final class Containers {
         }
         Class<?> family = family(call, self);
         if (family.isArray()) {
-            throw new Unreadable(
-                    call.name() + " of an array, which depends on its identity; use Arrays.equals, or a List",
-                    call.name());
+            throw call.refusal(
+                    call.name() + " of an array, which depends on its identity; use Arrays.equals, or a List");
         }
         return family == List.class ? Lists.operate(call, method) : Maps.operate(call, method);
     }
@@ -238,8 +226,8 @@ final class Containers {
                         Models.call(call, call.name(), self, Maps.present(call, call.argument(1)));
                     case "removeAll" -> {
                         if (Set.class.isAssignableFrom(family(call, self))) {
-                            // a set may look up each of them, and a sorted one then throws on null
-                            withoutNull(call, Sources.runs(call, call.nonNull(1)));
+                            // a set may look up each of them
+                            Maps.requireKeys(call, self, call.nonNull(1));
                         }
                         yield Models.of(call, CollectionsModel.class);
                     }
@@ -250,7 +238,7 @@ final class Containers {
     }
 
     private static Term equal(Call call, Val self, Val other) {
-        if (other.target() instanceof Val.Data data && data.datum() instanceof Datum.Nothing) {
+        if (other.target().datum() instanceof Datum.Nothing) {
             return Literal.FALSE;
         }
         if (family(call, self) != family(call, other.target()) || family(call, self) == Collection.class) {

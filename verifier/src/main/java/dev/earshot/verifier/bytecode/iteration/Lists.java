@@ -2,7 +2,6 @@ package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.folds.Domain;
-import dev.earshot.verifier.bytecode.folds.Ranking;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.models.StreamModel;
 import dev.earshot.verifier.bytecode.values.Conditionals;
@@ -18,7 +17,7 @@ import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Stack;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -31,9 +30,7 @@ final class Lists {
     private Lists() {}
 
     static Val operate(Call call, Method method) {
-        if (method.getDeclaringClass() == Stack.class) {
-            throw new Unreadable(call.name() + " of a Stack; use an ArrayDeque", call.name());
-        }
+
         Val self = call.argument(0);
         boolean takesIndex = method.getParameterCount() > 0 && method.getParameterTypes()[0] == int.class;
         return switch (call.name() + "/" + method.getParameterCount()) {
@@ -155,10 +152,10 @@ final class Lists {
         Store.write(
                 call,
                 self,
-                new Val.Data(reindexed(
+                reindexed(
                         list,
                         Terms.sub(list.extent(), length),
-                        i -> Terms.ite(Terms.lt(i, from), i, Terms.add(i, length)))));
+                        i -> Terms.ite(Terms.lt(i, from), i, Terms.add(i, length))));
         return Val.Poison.WORD;
     }
 
@@ -168,9 +165,7 @@ final class Lists {
         Datum.Keyed wider = reindexed(
                 list, Terms.add(list.extent(), ONE), i -> Terms.ite(Terms.lt(i, index), i, Terms.sub(i, ONE)));
         Store.write(
-                call,
-                call.argument(0),
-                new Val.Data(Keys.put(wider, Keys.index(index), call.datum(Maps.present(call, element)))));
+                call, call.argument(0), Keys.put(wider, Keys.index(index), call.datum(Maps.present(call, element))));
         return Val.bool(Literal.TRUE);
     }
 
@@ -184,13 +179,10 @@ final class Lists {
             Val argument = new Val.Data(takesIndex ? list.key() : value);
             value = Maps.element(
                     Views.without(call, self),
-                    new Domain(list.variables(), list.has(), List.of(), Ranking.UNKNOWN),
+                    Domain.unordered(list.variables(), list.has()),
                     inner -> function.apply(inner, List.of(argument)));
         }
-        Store.write(
-                call,
-                self,
-                new Val.Data(list.with(list.extent(), value instanceof Datum.Nothing ? list.value() : value)));
+        Store.write(call, self, list.with(list.extent(), value instanceof Datum.Nothing ? list.value() : value));
         return Val.Poison.WORD;
     }
 
@@ -223,8 +215,7 @@ final class Lists {
     }
 
     static boolean isIndexed(Call call, Val value) {
-        return Store.read(call, value) instanceof Val.Data data
-                && data.datum() instanceof Datum.Keyed keyed
+        return Store.read(call, value).datum() instanceof Datum.Keyed keyed
                 && keyed.origin().family() == List.class;
     }
 
@@ -235,41 +226,40 @@ final class Lists {
         call.require(
                 Terms.and(Terms.le(ZERO, from), Terms.le(from, to), Terms.le(to, size(call, self))),
                 "the range is within bounds where subList(…) is called");
+        Set<Object> marks = Store.ownership(call).marksOfSublist(call, self);
         if (Store.read(call, self) instanceof Val.Sequence) {
-
-            return new Val.Sequence(Sequences.slice(
-                    call, Sources.runs(call, self), index -> Terms.and(Terms.le(from, index), Terms.lt(index, to))));
+            return new Val.Sequence(
+                    Sequences.slice(
+                            call,
+                            Sources.runs(call, self),
+                            index -> Terms.and(Terms.le(from, index), Terms.lt(index, to))),
+                    marks);
         }
-        return Store.immutable(
-                reindexed(Store.shallow(call, self), Terms.sub(to, from), index -> Terms.add(index, from)));
+        Datum.Keyed part = reindexed(Store.shallow(call, self), Terms.sub(to, from), index -> Terms.add(index, from));
+        return Store.immutable(part.from(part.origin().sharedWith(marks)));
     }
 
     static Datum.Keyed reindexed(Datum.Keyed list, Term length, UnaryOperator<Term> oldIndex) {
-        return list.with(
-                length,
-                Keys.find(list, Keys.index(oldIndex.apply(list.variables().get(0))))
-                        .value());
+        return list.with(length, Keys.at(list, oldIndex.apply(list.variables().get(0))));
     }
 
     private static Datum.Keyed concat(Datum.Keyed a, Datum.Keyed b) {
         if (b.extent().equals(ONE)) {
-            return Keys.add(a, Keys.find(b, Keys.index(ZERO)).value());
+            return Keys.add(a, Keys.at(b, ZERO));
         }
         Var index = a.variables().get(0);
         return a.with(
                 Terms.add(a.extent(), b.extent()),
-                Keys.either(
-                        Terms.lt(index, a.extent()),
-                        a.value(),
-                        Keys.find(b, Keys.index(Terms.sub(index, a.extent()))).value()));
+                Keys.either(Terms.lt(index, a.extent()), a.value(), Keys.at(b, Terms.sub(index, a.extent()))));
     }
 
     /** A sequence as an immutable value; anything else as it is. */
     static Val asData(Call call, Val value) {
-        if (!(value instanceof Val.Sequence)) {
+        if (!(value instanceof Val.Sequence sequence)) {
             return value;
         }
-        Datum.Keyed list = Keys.empty(List.class);
+        Datum.Keyed list =
+                Keys.empty(List.class).from(Datum.Origin.of(List.class).sharedWith(sequence.sharers()));
         for (Run each : Sources.runs(call, value)) {
             if (each.element() instanceof Val.Poison) {
                 return each.element();
@@ -305,10 +295,7 @@ final class Lists {
             return List.of();
         }
         return indices(list).stream()
-                .map(run -> new Run(
-                        run.domain(),
-                        new Val.Data(Keys.find(list, Keys.index(Numbers.asInt(run.element())))
-                                .value())))
+                .map(run -> new Run(run.domain(), new Val.Data(Keys.at(list, Numbers.asInt(run.element())))))
                 .toList();
     }
 }

@@ -1,6 +1,5 @@
 package dev.earshot.verifier.bytecode.iteration;
 
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.folds.Domain;
 import dev.earshot.verifier.bytecode.folds.Ranking;
 import dev.earshot.verifier.bytecode.interpretation.Call;
@@ -17,6 +16,7 @@ import dev.earshot.verifier.bytecode.values.Run;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Rewriting;
+import dev.earshot.verifier.formula.Role;
 import dev.earshot.verifier.formula.Sort;
 import dev.earshot.verifier.formula.Term;
 import dev.earshot.verifier.formula.Terms;
@@ -24,7 +24,6 @@ import dev.earshot.verifier.transition.Arrival;
 import dev.earshot.verifier.transition.Datum;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -53,7 +52,7 @@ final class Maps {
             case "get/1" -> get(call, self, key(call, keyed, call.argument(1)));
             case "add/1" -> {
                 Datum key = key(call, keyed, call.argument(1));
-                Store.write(call, self, new Val.Data(Keys.add(keyed, key)));
+                Store.write(call, self, Keys.add(keyed, key));
                 yield Val.bool(Terms.not(Keys.find(keyed, key).has()));
             }
             case "put/2" -> {
@@ -71,7 +70,7 @@ final class Maps {
                 yield old;
             }
             case "clear/0" -> {
-                Store.write(call, self, new Val.Data(apart(keyed.with(Literal.FALSE, keyed.value()))));
+                Store.write(call, self, apart(keyed.with(Literal.FALSE, keyed.value())));
                 yield Val.Poison.WORD;
             }
             case "replaceAll/1" -> replaceAll(call, apart(Store.shallow(call, self)));
@@ -115,8 +114,10 @@ final class Maps {
         if (call.name().equals("removeIf")) {
             return removeIf(call, view);
         }
-        if (call.name().equals("clear")) {
-            return operate(call.with(List.of(view.map)), method);
+        if (call.name().equals("clear") || (call.name().equals("contains") && view.part.equals("keySet"))) {
+            List<Val> arguments = new ArrayList<>(call.arguments());
+            arguments.set(0, view.map);
+            return operate(call.with(arguments), method);
         }
         return call.name().equals("remove") && view.part.equals("keySet")
                 ? Val.bool(operate(call.with(List.of(view.map, call.argument(1))), method)
@@ -136,13 +137,12 @@ final class Maps {
         Streams.Boxing function = new Streams.Boxing(type, call.nonNull(last));
         List<Val> arguments = new ArrayList<>(call.arguments());
         arguments.set(last, new Val.Opaque(type, (Meaning) inner -> {
-            Call before = inner.in(new LinkedHashMap<>(inner.heap()));
+            Call before = inner.apart();
             Val result = function.of(inner);
             if (Store.roots(before, call.argument(0)).keySet().stream()
                     .anyMatch(root -> !Objects.equals(
                             before.heap().get(root), inner.heap().get(root)))) {
-                throw new Unreadable(
-                        "the function given to " + call.name() + " changes the map; use get and put", call.name());
+                throw call.refusal("the function given to " + call.name() + " changes the map; use get and put");
             }
             return result;
         }));
@@ -163,9 +163,9 @@ final class Maps {
     static Datum element(Call call, Domain domain, Function<Call, Val> code) {
         try {
             return Sequences.purely(call, domain, inner -> {
-                int refused = call.machine().refusals.mark();
+                int refused = call.refusals().mark();
                 Val result = code.apply(inner);
-                return call.machine().refusals.mark() != refused ? Keys.NOTHING : inner.datum(present(inner, result));
+                return call.refusals().mark() != refused ? Keys.NOTHING : inner.datum(present(inner, result));
             });
         } catch (Machine.NeverReturns always) {
             return Keys.NOTHING;
@@ -174,16 +174,45 @@ final class Maps {
 
     static Datum key(Call call, Datum.Keyed in, Val value) {
         Datum datum = call.datum(value);
-        Equality.requireBuiltIn(call, datum, "leave that equals out");
-        Equality.requireBuiltInHash(call, datum);
+        requireKey(call, in, Arrival.whole(datum));
         call.requireModelled(Arrival.isWhole(datum), "no null is put into a collection, or looked up in one");
-        Datum key = Arrival.whole(datum);
-        if (in.origin().mayCompare() && !(key instanceof Datum.Atom || key instanceof Datum.Nothing)) {
-            throw new Unreadable(
-                    "a sorted set or map of " + Describe.kind(key) + "; use a HashSet or HashMap, and Collections.min",
-                    call.name());
+        return Arrival.whole(datum);
+    }
+
+    private static void requireKey(Call call, Datum.Keyed in, Datum key) {
+        Equality.requireBuiltIn(call, key, "leave that equals out");
+        Equality.requireBuiltInHash(call, key);
+        if (in.origin().mayCompare()) {
+            Keys.requireSortable(key, call.name());
         }
-        return key;
+        // a field that is declared as a Set or Map may hold a sorted one, which throws on another type
+        boolean isStored = Rewriting.functions(in.extent()).stream().anyMatch(each -> each.role() == Role.STATE);
+        if ((in.origin().mayCompare() || (isStored && in.origin().type().isInterface()))
+                && in.key() instanceof Datum.Atom held
+                && Keys.pattern(held, key) instanceof Datum.Choice) {
+            throw call.refusal(Describe.kind(key) + " is used as a key beside " + Describe.kind(held)
+                    + ", which a sorted set or map cannot compare; test its type first");
+        }
+    }
+
+    /** Checks the elements for which the JDK may search a collection or the keys of a map. */
+    static void requireKeys(Call call, Val searched, Val elements) {
+        Val owner = searched instanceof Val.Opaque view && view.content() instanceof View of && of.part.equals("keySet")
+                ? of.map
+                : searched;
+        Val content = Store.read(call, owner);
+        Sequences.flatMap(call, Sources.runs(call, elements), (inner, element) -> {
+            if (present(inner, element) instanceof Val.Data key) {
+                requireKey(
+                        inner,
+                        content.datum() instanceof Datum.Keyed in
+                                        && !in.origin().isIndexed()
+                                ? in
+                                : Keys.empty(Set.class),
+                        key.datum());
+            }
+            return List.of();
+        });
     }
 
     static List<Run> runs(Call call, Val map, String part, boolean isOfIterator) {
@@ -234,7 +263,7 @@ final class Maps {
         Store.write(
                 call,
                 call.argument(0),
-                new Val.Data(apart(map.with(map.extent(), value instanceof Datum.Nothing ? map.value() : value))));
+                apart(map.with(map.extent(), value instanceof Datum.Nothing ? map.value() : value)));
         return Val.Poison.WORD;
     }
 

@@ -1,12 +1,12 @@
 package dev.earshot.verifier.bytecode.iteration;
 
 import dev.earshot.verifier.bytecode.classes.Site;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.folds.Validity;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Casts;
 import dev.earshot.verifier.bytecode.interpretation.Target;
 import dev.earshot.verifier.bytecode.values.Conditionals;
+import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.bytecode.values.PartField;
 import dev.earshot.verifier.bytecode.values.StackFrame;
 import dev.earshot.verifier.bytecode.values.Val;
@@ -47,6 +47,7 @@ public final class Ownership {
     private final Map<Val.Cell, List<Object>> fields = new HashMap<>();
     private final Map<Part, Site> changed = new LinkedHashMap<>();
     private final Set<Part> shared = new HashSet<>();
+    private final Sublists sublists = new Sublists();
     private boolean isUpdate;
 
     private final Set<Object> refused = new HashSet<>();
@@ -55,7 +56,7 @@ public final class Ownership {
 
     /** Gives the collections in the fields cells, at the start of {@code init} or {@code update}. */
     public void enter(Call call) {
-        isUpdate = call.machine().target.kind == Target.Kind.UPDATE;
+        isUpdate = call.target().kind == Target.Kind.UPDATE;
         new LinkedHashMap<>(call.heap()).forEach((key, value) -> {
             if (PartField.isKey(key)) {
                 call.heap().put(key, inCells(call, List.of(key), value));
@@ -65,7 +66,7 @@ public final class Ownership {
 
     /** The place is a field of the process, followed by fields of helper objects. */
     private Val inCells(Call call, List<Object> place, Val value) {
-        Datum datum = value.target() instanceof Val.Data data ? data.datum() : null;
+        Datum datum = value.target().datum();
         Val.Cell cell;
         if (datum instanceof Datum.Keyed keyed) {
             cell = Store.allocate(call, isUpdate ? (Datum.Keyed) owned(keyed) : keyed);
@@ -116,22 +117,22 @@ public final class Ownership {
                     || roots.stream().anyMatch(held::overlaps);
             if (isAliased) {
                 shared.add(new Part(held.place, false));
+                sublists.mayShare(held.place, held.cell.type());
             }
             if (isAliased || loans.contains(loan(cell, true))) {
                 shared.add(new Part(held.place, true));
             }
         }
+        sublists.requireAlone(call.refusals());
         changed.forEach((part, site) -> {
             if (shared.contains(part) && refused.add(((List<?>) part.owner).get(0))) {
-                call.machine()
-                        .refusals
+                call.refusals()
                         .add(
                                 site,
-                                new Unreadable(
-                                        "field "
-                                                + PartField.of(((List<?>) part.owner).get(0))
-                                                        .getName()
-                                                + " is changed in place, but may hold an object that is immutable, received or held elsewhere too; store copies, as in new HashSet<>(set)"));
+                                "field "
+                                        + PartField.of(((List<?>) part.owner).get(0))
+                                                .getName()
+                                        + " is changed in place, but may hold an object that is immutable, received or held elsewhere too; store copies, as in new HashSet<>(set)");
             }
         });
     }
@@ -144,9 +145,12 @@ public final class Ownership {
                     content(Store.where(call, either.condition()), place, either.then(), roots, loans),
                     content(Store.where(call, Terms.not(either.condition())), place, either.otherwise(), roots, loans));
         }
-        Store.roots(call, value)
-                .forEach((cell, depth) -> roots.add(
-                        new Holding(place, cell, depth > 0, call.path().all())));
+        Store.roots(call, value).forEach((cell, depth) -> {
+            roots.add(new Holding(place, cell, depth > 0, call.path().all()));
+            if (!(value instanceof Val.Slice slice) || slice.start().equals(Val.Data.NULL)) {
+                sublists.holds(place, Set.of(loan(cell, false), loan(cell, true)));
+            }
+        });
         if (value instanceof Val.Cell cell && Helpers.isOne(cell)) {
             return Helpers.value(call, cell, (field, held) -> content(call, inside(place, field), held, roots, loans));
         }
@@ -158,6 +162,7 @@ public final class Ownership {
                 : value instanceof Val.Clash ? value : Lists.asData(call, Store.read(call, value));
         if (content instanceof Val.Data data) {
             collect(data.datum(), new Part(place, false), true, loans);
+            sublists.holds(place, data.datum());
         }
         return content;
     }
@@ -169,14 +174,8 @@ public final class Ownership {
                 shared.add(part);
             }
             collect(keyed.value(), new Part(part.owner, true), canChange, loans);
-        } else if (datum instanceof Datum.Maybe maybe) {
-            collect(maybe.content(), part, canChange, loans);
-        } else if (datum instanceof Datum.Table table) {
-            collect(table.content(), part, false, loans);
-        } else if (datum instanceof Datum.Product product) {
-            product.components().forEach(each -> collect(each, part, false, loans));
-        } else if (datum instanceof Datum.Choice choice) {
-            choice.cases().forEach(each -> collect(each.content(), part, false, loans));
+        } else {
+            Datums.parts(datum).forEach(each -> collect(each, part, canChange && datum instanceof Datum.Maybe, loans));
         }
     }
 
@@ -185,6 +184,21 @@ public final class Ownership {
         lent.add(new Part(cell, true));
         lent.add(new Part(cell, depth > 0));
         return loan(cell, depth > 0);
+    }
+
+    /** The sharers of a sublist that the call takes of the list. */
+    Set<Object> marksOfSublist(Call call, Val list) {
+        Set<Object> marks = new HashSet<>(Store.sharers(call, list));
+        Map<Val.Cell, Integer> roots = Store.roots(call, list);
+        boolean isLocal = marks.isEmpty() && roots.keySet().stream().noneMatch(fields::containsKey);
+        Set<Object> shown = new HashSet<>(marks);
+        roots.forEach((cell, depth) -> shown.addAll(List.of(loan(cell, false), loan(cell, depth > 0))));
+        shown.remove(Datum.Origin.FOREIGN);
+        // messages and outputs are copied
+        if (List.of(Target.Kind.INIT, Target.Kind.UPDATE).contains(call.target().kind)) {
+            marks.add(new Sublists.Mark(call.site(), shown, isLocal));
+        }
+        return marks;
     }
 
     private static Part loan(Val.Cell cell, boolean isInner) {

@@ -42,7 +42,7 @@ final class Sequences {
 
     private Sequences() {}
 
-    static List<Run> concat(List<Run> a, List<Run> b) {
+    static <T> List<T> concat(List<T> a, List<T> b) {
         return Stream.concat(a.stream(), b.stream()).toList();
     }
 
@@ -119,9 +119,8 @@ final class Sequences {
         Map<Object, Val> heap = new LinkedHashMap<>(call.heap());
         T result = code.apply(call.in(heap).on(path.when(domain.member())));
         if (!heap.entrySet().containsAll(call.heap().entrySet())) {
-            throw new Unreadable(
-                    "a function in a stream or a comparator changes an object; change it in forEach or in a loop",
-                    call.name());
+            throw call.refusal(
+                    "a function in a stream or a comparator changes an object; change it in forEach or in a loop");
         }
         return result;
     }
@@ -154,13 +153,9 @@ final class Sequences {
                         && own.order().equals(Ranking.BY_SENDER)
                         && outer.order().tie() == Tie.FIRST);
         Domain both = new Domain(
-                Stream.concat(outer.variables().stream(), own.variables().stream())
-                        .toList(),
+                concat(outer.variables(), own.variables()),
                 Terms.and(outer.member(), own.member()),
-                isPlain
-                        ? List.of()
-                        : Stream.concat(outer.distinguishing().stream(), own.distinguishing().stream())
-                                .toList(),
+                isPlain ? List.of() : concat(outer.distinguishing(), own.distinguishing()),
                 keepsOrder ? outer.order() : outer.order().withUnknownTies());
         return List.of(new Run(both, run.element()).apart());
     }
@@ -201,9 +196,7 @@ final class Sequences {
 
     private static Val join(Term condition, Val a, Val b) {
         Val joined = Conditionals.join(condition, a, b);
-        if (joined instanceof Val.Clash clash) {
-            throw new Unreadable(clash.message());
-        }
+        joined.requireUsable();
         return joined;
     }
 
@@ -253,7 +246,7 @@ final class Sequences {
         if (domain.isOfProcesses()
                 && !keys.isEmpty()
                 && keys.get(0).term().equals(Numbers.term(run.element()))
-                && call.machine().target.received != null) {
+                && call.target().received != null) {
             Term rank = keys.get(0).descending() ? Terms.sub(size, index) : Terms.add(index, Terms.integer(1));
             return Substitutions.map(run.element(), key -> Operators.picks(call).smallest(domain, key, rank));
         }
@@ -269,8 +262,7 @@ final class Sequences {
         List<Run> kept = new ArrayList<>();
         for (Run run : runs) {
             if (!run.domain().isOrdered()) {
-                throw new Unreadable(
-                        call.name() + " depends on the order of a hash table; sort the elements first", call.name());
+                throw call.refusal(call.name() + " depends on the order of a hash table; sort the elements first");
             }
             kept.add(run.where(test.apply(Terms.add(
                     count(call, runs.subList(0, kept.size())), run.domain().index()))));
@@ -286,7 +278,7 @@ final class Sequences {
         Run run = merged(runs).apart();
         Domain domain = run.domain();
         Domain.Restated other = domain.another();
-        int refused = call.machine().refusals.mark();
+        int refused = call.refusals().mark();
         Val sign;
         try {
             sign = purely(
@@ -304,14 +296,13 @@ final class Sequences {
         } catch (Machine.NeverReturns always) {
             return runs;
         }
-        if (sign instanceof Val.Poison || call.machine().refusals.mark() != refused) {
+        if (sign instanceof Val.Poison || call.refusals().mark() != refused) {
             return runs;
         }
         List<Ranking.Key> keys = ClosedForms.sortKeys(
                         domain, other, Numbers.test(sign, IntComparison.LT, 0), Numbers.test(sign, IntComparison.GT, 0))
-                .orElseThrow(() -> new Unreadable(
-                        "a comparator that does not compare keys; use Comparator.comparing and thenComparing",
-                        call.name()));
+                .orElseThrow(() -> call.refusal(
+                        "a comparator that does not compare keys; use Comparator.comparing and thenComparing"));
         return List.of(new Run(domain.ordered(domain.order().sortedBy(keys)), run.element()));
     }
 

@@ -41,9 +41,7 @@ final class Store {
 
     /** What the reference refers to; any other value as it is. */
     static Val read(Call call, Val value) {
-        if (value instanceof Val.Clash clash) {
-            throw new Unreadable(clash.message(), call.name());
-        }
+        value.requireUsable(call.name());
         if (value instanceof Val.Cell cell && Helpers.isOne(cell)) {
             ownership(call).lend(cell, 0);
             return Helpers.value(call, cell, (field, held) -> snapshot(call, held));
@@ -87,12 +85,11 @@ final class Store {
 
     static Datum.Keyed keyed(Call call, Val reference) {
         Val content = Lists.asData(call, read(call, reference));
-        if (content.target() instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed) {
+        if (content.target().datum() instanceof Datum.Keyed keyed) {
             return keyed;
         }
-        throw new Unreadable(
-                "a collection or array that other code can change, or that holds no data; use a field of the process, or a constant from List.of",
-                call.name());
+        throw call.refusal(
+                "a collection or array that other code can change, or that holds no data; use a field of the process, or a constant from List.of");
     }
 
     /** The value of an entry; a reference to it if it is a collection. */
@@ -102,6 +99,10 @@ final class Store {
         }
         return Conditionals.join(
                 Datum.isSet(value), allocate(call, inner.origin().type(), new Val.Entry(owner, key)), Val.Data.NULL);
+    }
+
+    static void write(Call call, Val reference, Datum content) {
+        write(call, reference, new Val.Data(content));
     }
 
     static void write(Call call, Val reference, Val content) {
@@ -116,7 +117,7 @@ final class Store {
 
     /** Refuses an object that must not change. An immutable one throws even where a method would leave it as it is. */
     static void requireMutable(Call call, Val reference) {
-        assign(call.in(new LinkedHashMap<>(call.heap())), reference, read(call, reference), Literal.TRUE, 0);
+        assign(call.apart(), reference, read(call, reference), Literal.TRUE, 0);
     }
 
     /** Whether an object with these roots may be the other one, or lie in it. */
@@ -148,10 +149,7 @@ final class Store {
     }
 
     private static Val leaves(Val value, UnaryOperator<Val> change) {
-        return value instanceof Val.Either either
-                ? Conditionals.join(
-                        either.condition(), leaves(either.then(), change), leaves(either.otherwise(), change))
-                : change.apply(value);
+        return value instanceof Val.Either either ? either.map(each -> leaves(each, change)) : change.apply(value);
     }
 
     private static void assign(Call call, Val reference, Val content, Term guard, int depth) {
@@ -176,22 +174,21 @@ final class Store {
                 && isOwned(held(call, cell))
                 && ownership(call).mayChange(cell, depth, call.site())) {
             if (call.path().lambdas() != cell.made().lambdas()) {
-                throw new Unreadable(
-                        "a lambda that is applied to several elements changes a collection; change it in forEach or in a loop",
-                        call.name());
+                throw call.refusal(
+                        "a lambda that is applied to several elements changes a collection; change it in forEach or in a loop");
             }
             Val old = held(call, cell);
             Val now = old instanceof Val.Sequence
-                    ? (content instanceof Val.Sequence ? content : new Val.Sequence(Sources.runs(call, content)))
+                    ? new Val.Sequence(content instanceof Val.Sequence list ? list.runs() : Sources.runs(call, content))
                     : new Val.Data(keyed(call, content).from(keyed(call, old).origin()));
             call.heap().put(cell, Conditionals.join(guard, now, old));
         } else {
-            throw new Unreadable(SHARED, call.name());
+            throw call.refusal(SHARED);
         }
     }
 
     private static boolean isOwned(Val content) {
-        return !(content instanceof Val.Data data && data.datum() instanceof Datum.Keyed keyed)
+        return !(content.datum() instanceof Datum.Keyed keyed)
                 || keyed.origin().sharers().isEmpty();
     }
 
@@ -211,8 +208,7 @@ final class Store {
             Views.spoil(call, value, null);
             leaves(value, leaf -> {
                 if (leaf instanceof Val.Cell cell
-                        && read(call, cell) instanceof Val.Data data
-                        && data.datum() instanceof Datum.Keyed keyed
+                        && read(call, cell).datum() instanceof Datum.Keyed keyed
                         && !(Datum.target(keyed.value()) instanceof Datum.Keyed)) {
                     seen.put(cell, immutable(keyed));
                 }
@@ -291,7 +287,7 @@ final class Store {
         if (value instanceof Val.Opaque view
                 && view.content() instanceof Maps.View of
                 && of.part().equals("keySet")
-                && call.machine().target.kind == Target.Kind.SEND) {
+                && call.target().kind == Target.Kind.SEND) {
             return new Val.Data(lent(Maps.asSet(call, value), lend(call, of.map(), 0)));
         }
         if (value instanceof Val.Either either) {
@@ -329,6 +325,13 @@ final class Store {
                 Datum.isSet(datum),
                 keyed.from(keyed.origin().or(keyed.origin().sharedWith(sharers)))
                         .with(keyed.extent(), lent(keyed.value(), sharers)));
+    }
+
+    /** The marks of those who may hold the list, set, map or array too. */
+    static Set<Object> sharers(Call call, Val value) {
+        return read(call, value) instanceof Val.Sequence list
+                ? list.sharers()
+                : keyed(call, value).origin().sharers();
     }
 
     static Val immutable(Datum.Keyed keyed) {

@@ -2,11 +2,9 @@ package dev.earshot.verifier.bytecode.meanings;
 
 import dev.earshot.specs.Condition;
 import dev.earshot.specs.Global;
-import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.interpretation.Call;
 import dev.earshot.verifier.bytecode.interpretation.Equality;
 import dev.earshot.verifier.bytecode.interpretation.Meaning;
-import dev.earshot.verifier.bytecode.values.Describe;
 import dev.earshot.verifier.bytecode.values.Path;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.bytecode.values.View;
@@ -24,6 +22,7 @@ import dev.earshot.verifier.transition.Tense;
 import dev.earshot.verifier.transition.Vocabulary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Global states. */
@@ -39,26 +38,17 @@ final class GlobalMeanings {
         table.add(global, "n()", call -> Val.integer(Terms.n()));
         table.add(global, "phase()", call -> Val.integer(ProcessMeanings.phase(call, view(call))));
         table.add(global, "round()", call -> Val.integer(ProcessMeanings.round(call, view(call))));
-        table.add(global, "forAll(Condition)", call -> {
-            Var p = process(call);
-            return Val.bool(Terms.forAll(p, condition(call, p, false)));
-        });
-        table.add(global, "exists(Condition)", call -> {
-            Var p = process(call);
-            return Val.bool(Terms.exists(p, condition(call, p, false)));
-        });
-        table.add(global, "none(Condition)", call -> {
-            Var p = process(call);
-            return Val.bool(Terms.forAll(p, Terms.not(condition(call, p, false))));
-        });
-        table.add(global, "count(Condition)", call -> {
-            Var p = process(call);
-            return Val.integer(Terms.count(p, condition(call, p, true)));
-        });
+        table.add(global, "forAll(Condition)", each((call, p) -> Terms.forAll(p, condition(call, p, false))));
+        table.add(global, "exists(Condition)", each((call, p) -> Terms.exists(p, condition(call, p, false))));
+        table.add(global, "none(Condition)", each((call, p) -> Terms.forAll(p, Terms.not(condition(call, p, false)))));
+        table.add(global, "count(Condition)", each((call, p) -> Terms.count(p, condition(call, p, true))));
         table.add(global, "existsValue(Term, Condition)", GlobalMeanings::existsValue);
         table.add(global, "existsValue(Class, Condition)", GlobalMeanings::existsConstant);
         table.add(global, "distinct(Term)", GlobalMeanings::distinct);
-        table.add(global, "at(Object)", call -> new Val.Process(process(call, 1).pid(), view(call)));
+        table.add(
+                global,
+                "at(Object)",
+                call -> new Val.Process(call.as(Val.Process.class, 1).pid(), view(call)));
         table.add(global, "at(Pid)", call -> new Val.Process(call.term(1, Sort.PID), view(call)));
         table.add(global, "heard(Object, Object)", call -> Val.bool(Vocabulary.heard(pid(call, 1), pid(call, 2))));
         table.add(global, "heardCount(Object)", call -> {
@@ -76,11 +66,12 @@ final class GlobalMeanings {
         table.add(global, "alive(Object)", GlobalMeanings::alive);
     }
 
+    private static Meaning each(BiFunction<Call, Var, Term> meaning) {
+        return call -> Val.primitive(meaning.apply(call, process(call)));
+    }
+
     private static View view(Call call) {
-        if (call.argument(0) instanceof Val.Global global) {
-            return global.view();
-        }
-        throw new Unreadable(call.name() + "() of " + Describe.kind(call.argument(0)), call.name());
+        return call.as(Val.Global.class, 0).view();
     }
 
     /**
@@ -181,8 +172,7 @@ final class GlobalMeanings {
 
     private static Val existsConstant(Call call) {
         if (!(call.argument(1) instanceof Val.Live live && live.object() instanceof Class<?> type && type.isEnum())) {
-            throw new Unreadable(
-                    "existsValue of a class that is not known to be one enum; name it, as in Vote.class", call.name());
+            throw call.refusal("existsValue of a class that is not known to be one enum; name it, as in Vote.class");
         }
         List<Term> cases = new ArrayList<>();
         for (Object constant : type.getEnumConstants()) {
@@ -198,36 +188,25 @@ final class GlobalMeanings {
     /** The process of an argument of {@code heard}, which must be allowed here. */
     private static Term pid(Call call, int index) {
         if (!view(call).hearing()) {
-            throw new Unreadable(
-                    call.name()
-                            + " where the heard-of sets are not known; it is for assumptions, the conditions of good"
-                            + " phases, and the earlier state of a step",
-                    call.name());
+            throw call.refusal(call.name()
+                    + " where the heard-of sets are not known; it is for assumptions, the conditions of good"
+                    + " phases, and the earlier state of a step");
         }
-        return process(call, index).pid();
+        return call.as(Val.Process.class, index).pid();
     }
 
     /** The process of an argument of {@code safelyHeard}, where messages may be altered. */
     private static Term alterable(Call call, int index) {
-        if (!call.machine().model.isAltered()) {
-            throw new Unreadable(
-                    call.name()
-                            + " asks which messages arrived as they were sent, and no assumption says how messages may be"
-                            + " altered: assume a predicate of ValueFaults",
-                    call.name());
+        if (!call.model().isAltered()) {
+            throw call.refusal(call.name()
+                    + " asks which messages arrived as they were sent, and no assumption says how messages may be"
+                    + " altered: assume a predicate of ValueFaults");
         }
         return pid(call, index);
     }
 
-    private static Val.Process process(Call call, int index) {
-        if (call.nonNull(index) instanceof Val.Process process) {
-            return process;
-        }
-        throw new Unreadable(call.name() + " of " + Describe.kind(call.argument(index)), call.name());
-    }
-
     private static Val alive(Call call) {
-        Term p = process(call, 1).pid();
+        Term p = call.as(Val.Process.class, 1).pid();
         return Val.bool(
                 switch (view(call).started() == null ? view(call).moment() : Tense.INITIAL) {
                     case INITIAL -> Literal.TRUE;

@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode.meanings;
 
 import dev.earshot.specs.ProcessHost.Joint;
+import dev.earshot.specs.parts.Part;
 import dev.earshot.specs.parts.PartState;
 import dev.earshot.specs.parts.Side;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
@@ -14,6 +15,7 @@ import dev.earshot.verifier.formula.Literal;
 import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.transition.Definedness;
 import dev.earshot.verifier.transition.Tense;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -28,7 +30,10 @@ final class SequenceMeanings {
         for (Side side : Side.values()) {
             table.add(Joint.class, side.word() + "(RoundProcess)", call -> part(call, side));
             table.add(
-                    PartState.class, side.word() + "(Global)", call -> new Val.Global(inner(call, state(call), side)));
+                    PartState.class,
+                    side.word() + "(Global)",
+                    call -> new Val.Global(
+                            inner(call, call.as(Val.Global.class, 0).view(), side)));
         }
         table.add(Joint.class, "handedOver(RoundProcess)", call -> {
             View second = part(call, Side.SECOND).view();
@@ -50,20 +55,24 @@ final class SequenceMeanings {
     }
 
     private static Val.Process process(Call call) {
-        if (call.argument(0) instanceof Val.Process process && !call.machine().target.inConstructor) {
+        if (call.argument(0) instanceof Val.Process process && !call.target().inConstructor) {
             return process;
         }
-        throw new Unreadable(
-                call.name() + "() in a constructor, or of an unknown process; use it in output() or a claim",
-                call.name());
+        throw call.refusal(
+                call.name() + "() in a constructor, or of an unknown process; use it in output() or a claim");
     }
 
-    private static View state(Call call) {
-        return ((Val.Global) call.argument(0)).view();
+    private static Part sequence(Call call, View view) {
+        Part whole = call.model().part(view);
+        if (!whole.isSequence()) {
+            throw call.refusal(call.name() + "() of " + whole.type().getSimpleName()
+                    + ", which has no parts; use it on a Sequence");
+        }
+        return whole;
     }
 
     private static View inner(Call call, View view, Side side) {
-        return view.of(call.machine().model.part(view).part(side));
+        return view.of(sequence(call, view).part(side));
     }
 
     private static Val.Process part(Call call, Side side) {
@@ -78,29 +87,24 @@ final class SequenceMeanings {
         Val self = machine.model.self();
         machine.model.setSelf(part);
         try {
-            return machine.call(
-                    machine.files.code(machine.files.selected(
-                            machine.model.part(part.view()).type(), call.name(), descriptor)),
-                    arguments,
-                    call.heap(),
-                    call.path(),
-                    call.site());
+            Method method =
+                    call.files().selected(machine.model.part(part.view()).type(), call.name(), descriptor);
+            return call.with(arguments).inline(call.files().code(method));
         } finally {
             machine.model.setSelf(self);
         }
     }
 
     private static Val started(Call call) {
-        View view = inner(call, state(call), Side.SECOND);
-        Model.Started start = call.machine().model.started().get(view.part());
+        View view = inner(call, call.as(Val.Global.class, 0).view(), Side.SECOND);
+        Model.Started start = call.model().started().get(view.part());
         if (start == null
                 || view.moment() != Tense.NOW
                 || view.round() < view.part().start()) {
             throw new Unreadable("the initial state of the second part is not known here");
         }
         for (Definedness each : start.defined()) {
-            call.machine()
-                    .target
+            call.target()
                     .defined
                     .add(new Definedness(
                             each.kind(),

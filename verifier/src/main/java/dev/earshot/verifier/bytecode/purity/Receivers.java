@@ -3,6 +3,7 @@ package dev.earshot.verifier.bytecode.purity;
 import dev.earshot.specs.Round;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.library.Library;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -10,13 +11,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.objectweb.asm.Type;
 
 /** The possible classes of an object, as far as its type tells, and the methods that other code may call on it. */
 final class Receivers {
     /** What objects are asked for only by calls that are not allowed. */
     private static final Set<String> TELLING = Set.of("toString", "hashCode", "finalize", "clone");
 
-    private final ClassFiles files;
     private final Class<?> process;
     private final Class<?> root;
 
@@ -25,8 +26,7 @@ final class Receivers {
      *
      * @param root the class of the object whose method is run: the process, or one of its rounds
      */
-    Receivers(ClassFiles files, Class<?> process, Class<?> root) {
-        this.files = files;
+    Receivers(Class<?> process, Class<?> root) {
         this.process = process;
         this.root = root;
     }
@@ -49,7 +49,7 @@ final class Receivers {
     }
 
     private boolean collect(Class<?> type, Set<Class<?>> classes) {
-        if (ClassFiles.isOfJdk(type) || ClassFiles.isOfModel(type)) {
+        if (ClassFiles.isOfLibrary(type)) {
             return false;
         }
         Class<?> running = RoundProcess.class.isAssignableFrom(type) ? process : root;
@@ -70,7 +70,12 @@ final class Receivers {
         return Modifier.isFinal(type.getModifiers());
     }
 
-    private static boolean isProcessOrRound(Class<?> type) {
+    /** Whether objects of the type change when they are used, so that one that was made elsewhere must not be. */
+    static boolean isChanging(Type type) {
+        return type.getClassName().matches("java.lang.StringBuilder|java.util.(Iterator|Spliterator|stream.*Stream)");
+    }
+
+    static boolean isProcessOrRound(Class<?> type) {
         return RoundProcess.class.isAssignableFrom(type) || Round.class.isAssignableFrom(type);
     }
 
@@ -82,15 +87,15 @@ final class Receivers {
      */
     static List<Method> calledBack(ClassFiles files, Class<?> type, boolean compared) {
         List<Method> methods = new ArrayList<>();
-        for (Class<?> above : above(type)) {
-            boolean isOfOthers = ClassFiles.isOfJdk(above) || ClassFiles.isOfModel(above);
+        for (Class<?> above : ClassFiles.above(type)) {
+            boolean isOfOthers = ClassFiles.isOfLibrary(above);
             if (isOfOthers && !isProcessOrRound(above) && !Modifier.isAbstract(type.getModifiers())) {
                 for (Method named : above.getDeclaredMethods()) {
                     boolean isCalled = compared ? !TELLING.contains(named.getName()) : !isOfEveryObject(above, named);
                     if (isCalled && isInherited(named)) {
                         Method selected = files.selected(type, named);
                         Class<?> owner = selected.getDeclaringClass();
-                        if (!ClassFiles.isOfJdk(owner) && !ClassFiles.isOfModel(owner)) {
+                        if (!ClassFiles.isOfLibrary(owner)) {
                             methods.add(selected);
                         }
                     }
@@ -98,6 +103,16 @@ final class Receivers {
             }
         }
         return methods;
+    }
+
+    /** The {@code equals} and {@code hashCode} that objects of the class have in the code of an author. */
+    static List<ClassFiles.Code> keyMethods(ClassFiles files, Class<?> type) {
+        return Stream.of(
+                        files.selected(type, "equals", "(Ljava/lang/Object;)Z"),
+                        files.selected(type, "hashCode", "()I"))
+                .filter(method -> !Library.covers(method.getDeclaringClass()))
+                .map(files::code)
+                .toList();
     }
 
     private static boolean isInherited(Method method) {
@@ -110,17 +125,5 @@ final class Receivers {
                 || above == Comparable.class
                 || TELLING.contains(named.getName())
                 || named.getName().equals("equals");
-    }
-
-    /** The class and all classes and interfaces that it extends or implements. */
-    static Set<Class<?>> above(Class<?> type) {
-        Set<Class<?>> found = new LinkedHashSet<>();
-        for (Class<?> c = type; c != null; c = c.getSuperclass()) {
-            found.add(c);
-            for (Class<?> parent : c.getInterfaces()) {
-                found.addAll(above(parent));
-            }
-        }
-        return found;
     }
 }

@@ -1,17 +1,18 @@
 package dev.earshot.verifier.bytecode.purity;
 
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
+import dev.earshot.verifier.bytecode.flow.Flow;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
-import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
-import org.objectweb.asm.tree.LookupSwitchInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
-import org.objectweb.asm.tree.TableSwitchInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
@@ -27,15 +28,7 @@ final class References {
     References(ClassFiles.Code code) {
         this.code = code;
         for (AbstractInsnNode each : code.method().instructions) {
-            if (each instanceof JumpInsnNode jump) {
-                targets.add(jump.label);
-            } else if (each instanceof TableSwitchInsnNode table) {
-                targets.add(table.dflt);
-                targets.addAll(table.labels);
-            } else if (each instanceof LookupSwitchInsnNode lookup) {
-                targets.add(lookup.dflt);
-                targets.addAll(lookup.labels);
-            }
+            targets.addAll(Objects.requireNonNullElse(Flow.jumps(each), List.of()));
         }
     }
 
@@ -61,28 +54,43 @@ final class References {
         return before;
     }
 
-    private boolean isOwn(AbstractInsnNode pushes) {
-        if (pushes instanceof VarInsnNode load) {
-            boolean isThis = load.var == 0 && (code.method().access & Opcodes.ACC_STATIC) == 0;
-            return load.getOpcode() == Opcodes.ALOAD && isThis && isOwn(Type.getType(code.owner()));
-        }
-        if (pushes instanceof FieldInsnNode field) {
-            return isOwn(Type.getType(field.desc));
-        }
-        if (pushes instanceof MethodInsnNode call) {
-            return isOwn(Type.getReturnType(call.desc));
-        }
-        return pushes instanceof TypeInsnNode cast
-                        && cast.getOpcode() == Opcodes.CHECKCAST
-                        && isOwn(Type.getObjectType(cast.desc))
-                || pushes != null && pushes.getOpcode() == Opcodes.ACONST_NULL;
+    /** The call that a lambda or method reference makes. */
+    static MethodInsnNode callOf(Handle handle) {
+        int opcode = switch (handle.getTag()) {
+            case Opcodes.H_INVOKESTATIC -> Opcodes.INVOKESTATIC;
+            case Opcodes.H_INVOKESPECIAL, Opcodes.H_NEWINVOKESPECIAL -> Opcodes.INVOKESPECIAL;
+            default -> Opcodes.INVOKEVIRTUAL;
+        };
+        return new MethodInsnNode(opcode, handle.getOwner(), handle.getName(), handle.getDesc());
     }
 
-    private boolean isOwn(Type type) {
-        if (type.getSort() != Type.OBJECT) {
-            return false;
+    /** The instruction that follows in the code; null if there is none. */
+    static AbstractInsnNode after(AbstractInsnNode instruction) {
+        AbstractInsnNode next = instruction.getNext();
+        return next == null || next.getOpcode() >= 0 ? next : after(next);
+    }
+
+    /** The declared class of what the instruction leaves on the stack; {@code Object} if it does not tell. */
+    Class<?> pushed(AbstractInsnNode pushes) {
+        Type type = Type.getType(Object.class);
+        if (pushes instanceof VarInsnNode load) {
+            boolean isThis = load.var == 0 && (code.method().access & Opcodes.ACC_STATIC) == 0;
+            type = load.getOpcode() == Opcodes.ALOAD && isThis ? Type.getType(code.owner()) : type;
+        } else if (pushes instanceof FieldInsnNode field
+                && (field.getOpcode() == Opcodes.GETFIELD || field.getOpcode() == Opcodes.GETSTATIC)) {
+            type = Type.getType(field.desc);
+        } else if (pushes instanceof MethodInsnNode call) {
+            type = call.name.equals("<init>") ? Type.getObjectType(call.owner) : Type.getReturnType(call.desc);
+        } else if (pushes instanceof TypeInsnNode cast && cast.getOpcode() == Opcodes.CHECKCAST) {
+            type = Type.getObjectType(cast.desc);
         }
-        Class<?> of = ClassFiles.load(type.getInternalName(), code.owner());
-        return of.isEnum() || !of.isInterface() && !ClassFiles.isOfJdk(of);
+        return type.getSort() == Type.OBJECT ? ClassFiles.load(type.getInternalName(), code.owner()) : Object.class;
+    }
+
+    private boolean isOwn(AbstractInsnNode pushes) {
+        Class<?> of = pushed(pushes);
+        return of.isEnum()
+                || (!of.isInterface() && !ClassFiles.isOfJdk(of))
+                || (pushes != null && pushes.getOpcode() == Opcodes.ACONST_NULL);
     }
 }

@@ -55,7 +55,8 @@ public final class Conditionals {
             return joined == null ? clash(a, b) : new Val.Data(joined);
         }
         if (a instanceof Val.Sequence left && b instanceof Val.Sequence right) {
-            return new Val.Sequence(Run.join(condition, left.runs(), right.runs()));
+            return new Val.Sequence(Run.join(condition, left.runs(), right.runs()), left.sharers())
+                    .sharedWith(right.sharers());
         }
         if (a.isReference() || b.isReference() || a instanceof Val.Sequence || b instanceof Val.Sequence) {
             Val nothing = new Val.Data(Keys.NOTHING);
@@ -100,18 +101,14 @@ public final class Conditionals {
 
     private static Val.Cases sign(Val value) {
         Term number = Numbers.asInt(value);
-        Term zero = Terms.integer(0);
-        return number == null
-                ? null
-                : Numbers.comparison(Terms.lt(number, zero), Terms.eq(number, zero), Terms.lt(zero, number), true);
+        return number == null ? null : Numbers.comparison(number, Terms.integer(0), true);
     }
 
     private static Val.Cases asCases(Val value) {
         if (value instanceof Val.Cases cases) {
             return cases;
         }
-        if (value instanceof Val.Data data
-                && data.datum() instanceof Datum.Atom atom
+        if (value.datum() instanceof Datum.Atom atom
                 && atom.term() instanceof Literal literal
                 && literal.sort() == Sort.INT) {
             return new Val.Cases(List.of(new Val.Case(Literal.TRUE, literal.value())), false);

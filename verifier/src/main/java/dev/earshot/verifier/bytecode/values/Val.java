@@ -9,8 +9,13 @@ import dev.earshot.verifier.formula.Terms;
 import dev.earshot.verifier.formula.Var;
 import dev.earshot.verifier.transition.Datum;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a local variable or stack slot holds while code is read. */
 public sealed interface Val {
@@ -168,11 +173,20 @@ public sealed interface Val {
     /** A global state in a claim. */
     record Global(View view) implements Val {}
 
-    /** A list whose length need not be known. */
-    record Sequence(List<Run> runs) implements Val {
+    /** A list whose length need not be known. One that shows another list or an array has the sharers of that. */
+    record Sequence(List<Run> runs, Set<Object> sharers) implements Val {
         /** Copies the list. */
         public Sequence {
             runs = List.copyOf(runs);
+        }
+
+        public Sequence(List<Run> runs) {
+            this(runs, Set.of());
+        }
+
+        public Sequence sharedWith(Set<Object> more) {
+            return new Sequence(
+                    runs, Stream.concat(sharers.stream(), more.stream()).collect(Collectors.toSet()));
         }
     }
 
@@ -207,7 +221,11 @@ public sealed interface Val {
 
         @Override
         public Val target() {
-            return Conditionals.join(condition, then.target(), otherwise.target());
+            return map(Val::target);
+        }
+
+        public Val map(UnaryOperator<Val> change) {
+            return Conditionals.join(condition, change.apply(then), change.apply(otherwise));
         }
     }
 
@@ -247,8 +265,36 @@ public sealed interface Val {
         return of(Literal.of(value), int.class);
     }
 
+    /** An int or a truth value, by the sort of the term. */
+    static Val primitive(Term term) {
+        return term.sort() == Sort.BOOL ? bool(term) : integer(term);
+    }
+
     static Val bool(Term term) {
         return of(term, boolean.class);
+    }
+
+    /** Null unless it is made of terms. */
+    default Datum datum() {
+        return null;
+    }
+
+    /** Refuses the keys, values or entries of a map where data is needed. */
+    default void requireNoView() {
+        if (this instanceof Opaque view && Collection.class.isAssignableFrom(view.type())) {
+            throw new Unreadable(
+                    "a view of a map is used as a value; use a copy, from Set.copyOf or List.copyOf",
+                    "keySet",
+                    "values",
+                    "entrySet");
+        }
+    }
+
+    /** Refuses the use of a {@link Clash}. */
+    default void requireUsable(String... tokens) {
+        if (this instanceof Clash clash) {
+            throw new Unreadable(clash.message(), tokens);
+        }
     }
 
     /** When a reference is not null. */
