@@ -151,8 +151,7 @@ public record CodeFacts(
                 claimsChange,
                 read.picks()
                         ? everything(protocol, claims, inputs).iteration().doubt()
-                        : PartialClaims.iteration(protocol, read.system().orElseThrow(), inputs)
-                                .flatMap(Iteration::doubt));
+                        : PartialClaims.iteration(protocol, read, inputs).flatMap(Iteration::doubt));
     }
 
     /** Whether a process may store a sum in a field. */

@@ -108,8 +108,7 @@ public record Phases(Kind kind, Clocks clocks, Numbering coordinators, String ob
                         .byHashCodes()
                 : Optional.empty();
         if (traversal.isEmpty()) {
-            traversal = PartialClaims.iteration(protocol, read.system().get(), List.of())
-                    .flatMap(Iteration::byHashCodes);
+            traversal = PartialClaims.iteration(protocol, read, List.of()).flatMap(Iteration::byHashCodes);
         }
         if (traversal.isPresent()) {
             return blocked(traversal.get() + " may go through a hash table whose order decides whether code throws");

@@ -4,13 +4,19 @@ import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.bytecode.BoundedReading;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.counterexample.Counterexamples;
+import dev.earshot.verifier.transition.DeepStack;
 import dev.earshot.verifier.transition.Definedness;
+import dev.earshot.verifier.transition.GoodRounds;
+import dev.earshot.verifier.transition.Presence;
+import dev.earshot.verifier.transition.StatedClaim;
 import dev.earshot.verifier.transition.TransitionSystem;
 import java.lang.ref.SoftReference;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -53,6 +59,35 @@ public final class Readings {
                                             round.defined(), round.waiting().orElse(List.of()))))
                     .flatMap(List::stream)
                     .anyMatch(each -> each.kind() == Definedness.Kind.DEFINED && !each.exact());
+        }
+
+        /** The claims, assumptions and terminations that have such a loop, by name. */
+        Set<String> partialClaims() {
+            TransitionSystem read = system.orElseThrow();
+            Set<String> names = new HashSet<>();
+            Stream.of(read.claims(), read.assumptions(), read.constraints())
+                    .flatMap(List::stream)
+                    .filter(Read::isPartial)
+                    .forEach(claim -> names.add(claim.name()));
+            for (GoodRounds good : read.terminations()) {
+                Stream<StatedClaim> links = good.links().stream()
+                        .flatMap(link -> Stream.concat(link.conditions().stream(), Stream.of(link.reached())));
+                if (Stream.concat(good.start().stream(), links).anyMatch(Read::isPartial)) {
+                    names.add(good.name());
+                }
+            }
+            return names;
+        }
+
+        private static boolean isPartial(StatedClaim claim) {
+            return claim.at().stream()
+                    .flatMap(at -> at.defined().stream())
+                    .anyMatch(each -> each.kind() == Definedness.Kind.DEFINED && !each.exact());
+        }
+
+        /** The same system without the tests of fields that are never null. */
+        Read withoutNeedlessNullTests() {
+            return new Read(system.map(read -> DeepStack.call(() -> Presence.use(read, Set.of()))), refusal);
         }
     }
 

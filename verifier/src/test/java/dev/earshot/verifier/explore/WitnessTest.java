@@ -15,10 +15,9 @@ class WitnessTest {
     static final ArchRule exploration_is_independent_of_what_it_is_a_witness_for = noClasses()
             .that()
             .resideInAnyPackage("dev.earshot.verifier.explore..", "dev.earshot.verifier.independence")
-            // what shows from the relation that phases are used as clocks only, or that a result is in doubt
+            // what shows from the relation that phases are used as clocks only
             .and()
-            .haveNameNotMatching(
-                    ".*\\.independence\\.(Certainty|Clocks|Magnitudes|PartialClaims|Phases|PhaseUse|Readings)(\\$.*)?")
+            .haveNameNotMatching(".*\\.independence\\.(Certainty|Clocks|Magnitudes|Phases|PhaseUse|Readings)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideOutsideOfPackages(
