@@ -1,5 +1,6 @@
 package dev.earshot.specs;
 
+import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,8 +29,11 @@ public final class HeardOfSets {
 
     private final List<PidSet> sets;
     private final List<Altered> altered;
+    /** Null unless the round is one of an observed run. */
+    private final PidSet stopped;
 
-    private HeardOfSets(List<PidSet> sets, List<Altered> altered) {
+    private HeardOfSets(List<PidSet> sets, List<Altered> altered, PidSet stopped) {
+        this.stopped = stopped;
         this.sets = sets;
         this.altered = altered;
     }
@@ -49,7 +53,7 @@ public final class HeardOfSets {
                         "HO(p" + p + ") = " + sets.get(p) + " names a process outside p0..p" + (sets.size() - 1));
             }
         }
-        return new HeardOfSets(List.copyOf(sets), List.of());
+        return new HeardOfSets(List.copyOf(sets), List.of(), null);
     }
 
     /** The sets in the order of the processes. */
@@ -123,7 +127,7 @@ public final class HeardOfSets {
     public HeardOfSets with(Pid p, PidSet heard) {
         List<PidSet> changed = new ArrayList<>(sets);
         changed.set(p.index(), heard);
-        HeardOfSets replaced = of(changed);
+        HeardOfSets replaced = new HeardOfSets(of(changed).sets, List.of(), stopped);
         return altered.isEmpty()
                 ? replaced
                 : replaced.altering(altered.stream()
@@ -154,7 +158,48 @@ public final class HeardOfSets {
             }
             last = one;
         }
-        return new HeardOfSets(sets, List.copyOf(inOrder));
+        return new HeardOfSets(sets, List.copyOf(inOrder), stopped);
+    }
+
+    /**
+     * These sets as a round of a run that an engine made, in which these processes took no step. Their sets are made up.
+     * Claims are then judged on the states and results that occurred.
+     *
+     * @hidden
+     */
+    @Internal
+    public HeardOfSets observed(PidSet processes) {
+        return new HeardOfSets(sets, altered, processes);
+    }
+
+    /**
+     * These sets as a round that all processes do.
+     *
+     * @hidden
+     */
+    @Internal
+    public HeardOfSets unobserved() {
+        return stopped == null ? this : new HeardOfSets(sets, altered, null);
+    }
+
+    /**
+     * Whether this is a round of an {@linkplain #observed observed} run.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean isObserved() {
+        return stopped != null;
+    }
+
+    /**
+     * The processes that had stopped before this round; none unless it is {@linkplain #observed observed}.
+     *
+     * @hidden
+     */
+    @Internal
+    public PidSet stopped() {
+        return stopped == null ? PidSet.empty() : stopped;
     }
 
     /** The messages that arrive altered; usually none. */
@@ -173,7 +218,10 @@ public final class HeardOfSets {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof HeardOfSets that && sets.equals(that.sets) && altered.equals(that.altered);
+        return other instanceof HeardOfSets that
+                && sets.equals(that.sets)
+                && altered.equals(that.altered)
+                && Objects.equals(stopped, that.stopped);
     }
 
     @Override
@@ -183,6 +231,8 @@ public final class HeardOfSets {
 
     @Override
     public String toString() {
-        return altered.isEmpty() ? sets.toString() : sets + " altered " + altered;
+        return sets
+                + (altered.isEmpty() ? "" : " altered " + altered)
+                + (stopped().isEmpty() ? "" : " stopped " + stopped);
     }
 }

@@ -49,6 +49,10 @@ final class ReplayEdits {
      */
     Schedule applied(Schedule recorded) {
         Schedule schedule = cut == null ? recorded : cut(recorded, cut);
+        if (added != null || !hearings.isEmpty()) {
+            // the changed run did not occur, so nobody has stopped in it
+            schedule = schedule.unobserved();
+        }
         if (added != null) {
             if (added < 0 || added > MOST_ADDED) {
                 throw new ReplayRange("--add " + added, schedule)

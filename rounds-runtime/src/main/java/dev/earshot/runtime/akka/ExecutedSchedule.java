@@ -34,6 +34,9 @@ final class ExecutedSchedule<P extends RoundProcess<?, ?>> implements Hearing {
     /** By round and process; of the round in which the code throws, too, if it does. */
     private final List<List<PidSet>> heard = new ArrayList<>();
 
+    /** By process, the first round that it does not do in an observed run. */
+    private final int[] stops;
+
     private final StepException failure;
 
     /**
@@ -44,6 +47,11 @@ final class ExecutedSchedule<P extends RoundProcess<?, ?>> implements Hearing {
     ExecutedSchedule(Protocol<P> protocol, Schedule schedule) {
         this.protocol = protocol;
         this.schedule = schedule;
+        this.stops = PidSet.all(schedule.n()).stream()
+                .mapToInt(p -> (int) schedule.rounds().stream()
+                        .takeWhile(round -> !round.stopped().contains(p))
+                        .count())
+                .toArray();
         Lockstep<P> run = schedule.start(protocol);
         states.add(run.values());
         StepException thrown = null;
@@ -73,7 +81,7 @@ final class ExecutedSchedule<P extends RoundProcess<?, ?>> implements Hearing {
     private void checkEnforced(int round, StepException thrown) {
         Optional<Spec.Enforced<P>> enforced = protocol.spec().enforced();
         for (int p = 0; p < n() && enforced.isPresent(); p++) {
-            if (thrown != null && !thrown.process().equals(Pid.of(p))) {
+            if ((thrown != null && !thrown.process().equals(Pid.of(p))) || round >= stops[p]) {
                 continue;
             }
             ProcessHost<P> host = protocol.host(n(), Pid.of(p), schedule.coordination(), Coins.none());
@@ -93,9 +101,9 @@ final class ExecutedSchedule<P extends RoundProcess<?, ?>> implements Hearing {
         return schedule.n();
     }
 
-    /** How many rounds all processes do. */
-    int rounds() {
-        return states.size() - 1;
+    /** How many rounds the process does. */
+    int rounds(int process) {
+        return Math.min(stops[process], states.size() - 1);
     }
 
     /** Where the code throws at the end, if it does. */
@@ -110,7 +118,7 @@ final class ExecutedSchedule<P extends RoundProcess<?, ?>> implements Hearing {
 
     /** The number of rounds of the process, the one in which its code throws included. */
     private int length(int process) {
-        return failure != null && failure.process().index() == process ? heard.size() : rounds();
+        return failure != null && failure.process().index() == process ? heard.size() : rounds(process);
     }
 
     @Override
@@ -146,7 +154,7 @@ final class ExecutedSchedule<P extends RoundProcess<?, ?>> implements Hearing {
 
     /** Where a run, as far as it was recorded, is not what the plan says. */
     Optional<String> difference(RunRecord record) {
-        for (int r = 0; r <= rounds(); r++) {
+        for (int r = 0; r < states.size(); r++) {
             for (int p = 0; p < n(); p++) {
                 Optional<String> difference =
                         difference(Pid.of(p), r, record.processes().get(p));

@@ -44,7 +44,7 @@ final class Scripted<P extends RoundProcess<?, ?>> implements Proposal<P>, RunOb
         for (int p = 0; p < rounds.length; p++) {
             if (rounds[p] < 0) {
                 behind.add(Pid.of(p) + " has not started");
-            } else if (rounds[p] < plan.rounds()) {
+            } else if (rounds[p] < plan.rounds(p)) {
                 behind.add(Pid.of(p) + " is in round " + (rounds[p] + 1) + " and waits for messages of "
                         + plan.heard(p, rounds[p]));
             }
@@ -54,7 +54,7 @@ final class Scripted<P extends RoundProcess<?, ?>> implements Proposal<P>, RunOb
 
     private void arrived(int process, int round) {
         rounds[process] = round;
-        if (round == plan.rounds()) {
+        if (round == plan.rounds(process)) {
             oneLess();
         }
     }
@@ -83,7 +83,7 @@ final class Scripted<P extends RoundProcess<?, ?>> implements Proposal<P>, RunOb
                 .isPresent();
         if (planned) {
             oneLess();
-        } else if (rounds[process] < plan.rounds()) {
+        } else if (rounds[process] < plan.rounds(process)) {
             obstacle.complete(Optional.of("on Akka " + failure.getMessage()));
         }
     }

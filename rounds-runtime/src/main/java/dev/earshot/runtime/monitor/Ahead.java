@@ -111,6 +111,7 @@ final class Ahead {
     HeardOfSets next(Map<Pid, Done> executed) {
         List<PidSet> sets = new ArrayList<>();
         PidSet stoppedHears = null;
+        PidSet absent = PidSet.empty();
         for (int p = 0; p < stopped.length; p++) {
             PidSet heard = failed[p] == null ? null : failed[p].heardOf();
             if (!closed.get(p).isEmpty()) {
@@ -119,10 +120,11 @@ final class Ahead {
                 heard = round.closed().heardOf();
             }
             sets.add(heard);
+            absent = heard == null ? absent.with(Pid.of(p)) : absent;
             stoppedHears = stoppedHears == null ? heard : stoppedHears;
         }
         PidSet silent = stoppedHears;
         sets.replaceAll(heard -> heard == null ? silent : heard);
-        return HeardOfSets.of(sets);
+        return HeardOfSets.of(sets).observed(absent);
     }
 }

@@ -37,10 +37,10 @@ import java.util.function.Supplier;
 
 /**
  * Watches the claims of an algorithm, including those about good phases, while one instance runs. It checks them on
- * lock-step cuts: the states of all processes at the start of the same round, never a mix of rounds. The cut of round r
- * is checked when every process that still runs has reached it. A process that has stopped, or never started, goes on
- * as a silent listener, as in {@link dev.earshot.runtime.monitor.RunRecord#toSchedule}; all cuts have been checked when
- * all have stopped.
+ * lock-step cuts: the states of all running processes at the start of the same round. The cut of round r
+ * is checked when every process that still runs has reached it. A process that has stopped, or never started, keeps
+ * its last state, and a claim is reported only if it is false of states that occurred. A claim about outputs is also
+ * checked on the results that were put out. All cuts have been checked when all have stopped.
  *
  * <p>The watch computes states and outputs in lock-step from the run's heard-of sets, and compares them with the actual
  * ones. A difference means that the code is not a function of its state, and counts as a violation. It costs about as
@@ -407,6 +407,11 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
     private void broken(Violation violation) {
         cut.refuseSharing();
         Trace again = Trace.execute(protocol, schedule(), violation.claim());
+        if (again.violation().isEmpty() && !schedule().equals(observed())) {
+            // the results alone may refute it
+            Trace ofResults = Trace.execute(protocol, observed(), violation.claim());
+            again = ofResults.violation().equals(Optional.of(violation)) ? ofResults : again;
+        }
         if (again.violation().map(it -> it.round() == violation.round()).orElse(false)) {
             broken(again, violation);
         } else {
@@ -427,6 +432,10 @@ public final class CutWatch<P extends RoundProcess<?, ?>> implements RunObserver
     }
 
     private Schedule schedule() {
+        return RunRecord.plainIfAllRun(observed());
+    }
+
+    private Schedule observed() {
         return new Schedule(protocol.type().getName(), protocol.parameters(), inputs, List.of(), coins, rounds);
     }
 

@@ -120,23 +120,22 @@ final class FactFinder<P extends RoundProcess<?, ?>> {
 
     private void ask(Lockstep<P> run, List<Closed> closed) {
         int round = run.round() - 1;
-        Global<P> hearing = run.before();
         for (Assumption<P> assumption : protocol.spec().assumptions()) {
-            if (broken == null && !holds(assumption, hearing)) {
+            if (broken == null && !run.keeps(assumption)) {
                 broken = new RunFacts.Broken(assumption.name(), round);
             }
         }
         if (!asked.isEmpty()) {
-            rounds.add(facts(round, hearing, closed));
+            rounds.add(facts(round, run, closed));
         }
     }
 
-    private RoundFacts facts(int round, Global<P> hearing, List<Closed> closed) {
+    private RoundFacts facts(int round, Lockstep<P> run, List<Closed> closed) {
         List<String> held = new ArrayList<>();
         asked.get(RoundOrder.of(protocol.rounds()).place(round)).forEach((name, claim) -> {
             int[] count = counts.computeIfAbsent(name, key -> new int[2]);
             count[1]++;
-            if (claim.holds(hearing)) {
+            if (run.satisfied(claim::holds)) {
                 count[0]++;
                 held.add(name);
             }

@@ -16,7 +16,7 @@ import java.util.Optional;
  * Which assumptions one run kept, and so what the proofs of its algorithm say of it.
  *
  * <p>Predicates are evaluated on the heard-of sets that {@link RunRecord#toSchedule} gives: a process that has stopped
- * is a silent listener there, so it breaks none on its own account.
+ * is a silent listener there: it hears what a running one hears, and nobody hears it.
  *
  * @param n the number of processes
  * @param safety the names of the claims that hold as long as the assumptions do

@@ -3,6 +3,7 @@ package dev.earshot.runtime.monitor;
 import dev.earshot.runtime.core.Cause;
 import dev.earshot.runtime.core.End;
 import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Pid;
 import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.RecordedCoins;
 import dev.earshot.specs.lockstep.Schedule;
@@ -115,9 +116,9 @@ public record RunRecord(
     /**
      * The heard-of sets as a lock-step schedule of {@link #rounds} rounds.
      *
-     * <p>A process that crashed, finished early or never started continues in lock-step as a silent listener. It hears
-     * the same as the lowest process that executed the round, so it violates no assumption on heard-of sets. Nobody
-     * hears it, just as in the run. Its states match the run up to its last round; later ones are not part of the run.
+     * <p>A process that crashed, finished early or never started is marked as stopped, and keeps its last state in a
+     * trace of the schedule. Its heard-of sets from there on are made up: those of the lowest process that executed the
+     * round. Nobody hears it, just as in the run.
      * Where the code of a round threw, it throws in lock-step.
      */
     @Override
@@ -126,7 +127,14 @@ public record RunRecord(
         for (int r = 0; r < rounds(); r++) {
             sets.add(heardOf(r).altering(altered.getOrDefault(r, List.of())));
         }
-        return new Schedule(protocol, parameters, inputs, List.of(), coins, sets);
+        return plainIfAllRun(new Schedule(protocol, parameters, inputs, List.of(), coins, sets));
+    }
+
+    /** A run in which nobody stops is an ordinary lock-step run. */
+    static Schedule plainIfAllRun(Schedule observed) {
+        return observed.rounds().stream().allMatch(round -> round.stopped().isEmpty())
+                ? observed.unobserved()
+                : observed;
     }
 
     private HeardOfSets heardOf(int round) {
@@ -134,8 +142,12 @@ public record RunRecord(
                 .flatMap(p -> p.heardOf(round).stream())
                 .findFirst()
                 .orElseThrow();
+        Pid[] stopped = PidSet.all(n()).stream()
+                .filter(p -> processes.get(p.index()).heardOf(round).isEmpty())
+                .toArray(Pid[]::new);
         return HeardOfSets.of(processes.stream()
-                .map(p -> p.heardOf(round).orElse(stoppedHears))
-                .toList());
+                        .map(p -> p.heardOf(round).orElse(stoppedHears))
+                        .toList())
+                .observed(PidSet.of(stopped));
     }
 }

@@ -216,16 +216,17 @@ class CutWatchTest {
     }
 
     @Test
-    void a_round_in_which_the_code_of_a_stopped_process_throws_in_lockstep_is_a_run_that_is_not_defined() {
-        CutWatch<Throwing> watch = new CutWatch<>(Protocol.of(Throwing::new), List.of(1, 7), broken::add);
+    void code_that_would_throw_in_a_round_that_a_stopped_process_never_did_ends_neither_the_run_nor_the_watch() {
+        Protocol<Throwing> protocol = Protocol.of(Throwing::new, spec -> spec.property("short", g -> g.round() < 2));
+        CutWatch<Throwing> watch = new CutWatch<>(protocol, List.of(1, 7), broken::add);
         watch.started(P0, null);
         watch.ended(P1, End.CRASHED);
 
         watch.closed(P0, 0, PidSet.empty(), Cause.TIMEOUT, null);
+        assertThat(watch.broken()).isEmpty();
+        watch.closed(P0, 1, PidSet.empty(), Cause.TIMEOUT, null);
 
-        assertThat(broken).hasSize(1);
-        assertThat(broken.get(0).violation().falsePart())
-                .isEqualTo("Throwing.Step.update of p1 in round 1 threw IllegalStateException: seven");
+        assertThat(broken).extracting(run -> run.violation().claim()).containsExactly("short");
     }
 
     @Test

@@ -22,7 +22,7 @@ class RunRecordTest {
     }
 
     @Test
-    void a_process_that_stopped_goes_on_in_the_schedule_hearing_what_the_lowest_of_the_others_heard() {
+    void a_process_that_stopped_is_marked_in_the_schedule_and_has_what_the_lowest_of_the_others_heard() {
         RunRecord record = new RunRecord(
                 "P",
                 Map.of("f", 1),
@@ -35,7 +35,8 @@ class RunRecordTest {
 
         assertThat(record.toSchedule().rounds())
                 .containsExactly(
-                        HeardOfSets.of(PidSet.all(3), BOTH, PidSet.all(3)), HeardOfSets.of(SECOND, SECOND, SECOND));
+                        HeardOfSets.of(PidSet.all(3), BOTH, PidSet.all(3)).observed(PidSet.of(Pid.of(2))),
+                        HeardOfSets.of(SECOND, SECOND, SECOND).observed(PidSet.of(Pid.of(0), Pid.of(2))));
         assertThat(record.toSchedule().inputs()).containsExactly(1, 2, 3);
         assertThat(record.toSchedule().parameters()).isEqualTo(Map.of("f", 1));
         assertThat(record.closings(Cause.TIMEOUT)).isEqualTo(1);

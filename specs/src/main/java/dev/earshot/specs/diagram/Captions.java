@@ -68,6 +68,9 @@ final class Captions {
 
     /** Whose messages arrived as they were sent, and whose did not arrive. */
     static List<String> received(RunView run, Step step, Pid p) {
+        if (step.hasStopped(p)) {
+            return List.of("stopped");
+        }
         boolean known = run.source() != RunView.Source.STATES_ONLY;
         List<String> parts = new ArrayList<>();
         PidSet got = step.senders(p, Fate.DELIVERED);

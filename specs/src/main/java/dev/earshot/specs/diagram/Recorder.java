@@ -107,18 +107,19 @@ final class Recorder<P extends RoundProcess<?, ?>> {
         int round = run.round();
         asked.clear();
         tossed.clear();
-        PidSet coordinators = coordinators();
+        PidSet coordinators = coordinators(heard.stopped());
         List<List<Cell.Sent>> sent = Collections.nCopies(run.n(), List.of());
         StepException thrown = null;
         boolean allSent = false;
         try {
-            run.send();
+            run.send(heard);
             allSent = true;
-            sent = run.now().processes().stream().map(p -> sent(p.id())).toList();
+            sent = run.now().processes().stream().map(p -> sent(p.id(), heard)).toList();
             run.step(heard);
         } catch (StepException e) {
             thrown = e;
         }
+        heard.stopped().forEach(tossed::remove);
         List<Integer> numbers = List.copyOf(asked);
         if (coordinators.isEmpty()) {
             coordinators =
@@ -143,10 +144,10 @@ final class Recorder<P extends RoundProcess<?, ?>> {
         return thrown == null;
     }
 
-    private PidSet coordinators() {
+    private PidSet coordinators(PidSet stopped) {
         PidSet all = PidSet.empty();
         for (P process : run.now().processes()) {
-            if (process instanceof CoordinatedProcess<?, ?> led) {
+            if (!stopped.contains(process.id()) && process instanceof CoordinatedProcess<?, ?> led) {
                 try {
                     all = all.with(led.coord());
                 } catch (Throwable e) {
@@ -159,13 +160,16 @@ final class Recorder<P extends RoundProcess<?, ?>> {
     }
 
     @SuppressWarnings("ReferenceEquality") // a broadcast is one object, and is printed once
-    private List<Cell.Sent> sent(Pid from) {
+    private List<Cell.Sent> sent(Pid from, HeardOfSets heard) {
         Map<String, BitSet> receivers = new LinkedHashMap<>();
         Object last = null;
         String text = "";
         for (int to = 0; to < run.n(); to++) {
             Object message = run.sent(from, Pid.of(to)).orElse(null);
-            if (message != null) {
+            // a stopped process is known to have sent only what a running one heard
+            boolean isReal =
+                    !heard.stopped().contains(from) || (!heard.stopped().contains(to) && heard.heard(Pid.of(to), from));
+            if (message != null && isReal) {
                 text = message == last ? text : Values.text(message);
                 last = message;
                 receivers.computeIfAbsent(text, first -> new BitSet()).set(to);

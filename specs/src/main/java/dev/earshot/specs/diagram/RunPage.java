@@ -158,7 +158,7 @@ public final class RunPage {
         step.heardOf()
                 .ifPresent(sets -> columns.add(column("heard of", step, cell -> {
                     String heard = Captions.processes(sets.of(cell.process()), run.n());
-                    return heard.isEmpty() ? "none" : heard;
+                    return step.hasStopped(cell.process()) ? "stopped" : heard.isEmpty() ? "none" : heard;
                 })));
         columns.add(column("events", step, cell -> escaped(String.join("; ", events(step, cell)))));
         columns.removeIf(column -> column.cells().stream().allMatch(String::isEmpty));

@@ -71,11 +71,16 @@ public record Step(
 
     /** What became of it. */
     public Fate fate(Pid from, Pid to) {
-        boolean heard = heardOf.isPresent() && heardOf.get().heard(to, from);
+        boolean heard = heardOf.isPresent() && heardOf.get().heard(to, from) && !hasStopped(to);
         if (message(from, to).isEmpty()) {
             return heard ? Fate.SILENT : Fate.ABSENT;
         }
         return !heard ? Fate.LOST : arrived(from, to).isPresent() ? Fate.ALTERED : Fate.DELIVERED;
+    }
+
+    /** Whether the process took no part in this round of an observed run. */
+    boolean hasStopped(Pid p) {
+        return heardOf.isPresent() && heardOf.get().stopped().contains(p);
     }
 
     /** Those whose message to the process had this fate. */

@@ -65,7 +65,7 @@ final class Truths<P extends RoundProcess<?, ?>> {
 
     private Truth assumption(Assumption<P> it, boolean heard, int round) {
         return new Row(it.name(), Truth.ASSUMPTION, it.where())
-                .condition(heard && it.appliesIn(round), round, () -> it.allows(run.before()));
+                .asked(heard && it.appliesIn(round), () -> run.keeps(it));
     }
 
     private Optional<Violation> failure(GoodPhases<P> phases, GoodPhaseWatch<P> watch) {
@@ -111,10 +111,12 @@ final class Truths<P extends RoundProcess<?, ?>> {
         }
 
         Truth condition(boolean asked, int round, BooleanSupplier value) {
+            return asked(asked, () -> Evaluation.holds(name, where, round, value));
+        }
+
+        Truth asked(boolean asked, BooleanSupplier value) {
             return asked
-                    ? claim(
-                            Optional::empty,
-                            () -> Evaluation.holds(name, where, round, value) ? Status.TRUE : Status.FALSE)
+                    ? claim(Optional::empty, () -> value.getAsBoolean() ? Status.TRUE : Status.FALSE)
                     : is(Status.NOT_ASKED);
         }
 

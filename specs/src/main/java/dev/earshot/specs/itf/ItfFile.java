@@ -2,6 +2,7 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.lockstep.Inputs;
@@ -19,6 +20,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,7 @@ public final class ItfFile {
     private final List<Pid> coordinators;
     private final List<RecordedCoins.Toss> coins;
     private final List<Json> altered;
+    private final Optional<List<Json>> stops;
     private final Optional<Json.Record> start;
     private final int first;
     private final Optional<String> violation;
@@ -68,11 +71,11 @@ public final class ItfFile {
         Json.Record replay = expect.object(expect.member(meta, "earshot"), "what a replay needs");
         Json version = expect.member(replay, "version");
         int written = expect.integer(version, "a version", 0, Integer.MAX_VALUE);
-        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_COLLECTIONS) {
+        if (written < ItfWriter.VERSION || written > ItfWriter.VERSION_WITH_STOPS) {
             throw expect.failed(
                     version,
                     "version " + version.kind() + " of the format is unknown; this Earshot reads versions "
-                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_COLLECTIONS);
+                            + ItfWriter.VERSION + " to " + ItfWriter.VERSION_WITH_STOPS);
         }
         this.leastRound = written < ItfWriter.VERSION_WITH_COLLECTIONS ? Coins.INIT : Integer.MIN_VALUE;
         this.untyped = written == ItfWriter.VERSION && !meta.members().containsKey("varTypes");
@@ -92,6 +95,8 @@ public final class ItfFile {
         this.altered = Optional.ofNullable(replay.members().get("altered"))
                 .map(it -> expect.array(it, "the altered messages"))
                 .orElse(List.of());
+        this.stops = Optional.ofNullable(replay.members().get("stopped"))
+                .map(it -> expect.array(it, "the stopped processes"));
         this.start = Optional.ofNullable(replay.members().get("start"))
                 .map(it -> expect.object(it, "where the run is taken up"));
         this.first = start.map(it -> expect.integer(expect.member(it, "round"), "a round", 0, Integer.MAX_VALUE / 2))
@@ -254,7 +259,7 @@ public final class ItfFile {
 
     /** The heard-of sets of the rounds with the messages that arrived altered, which are of the rounds' types. */
     private List<HeardOfSets> transmitted(Protocol<?> algorithm) {
-        List<HeardOfSets> rounds = states.rounds();
+        List<HeardOfSets> rounds = stops.map(this::observed).orElseGet(states::rounds);
         if (altered.isEmpty()) {
             return rounds;
         }
@@ -281,6 +286,24 @@ public final class ItfFile {
             }
         }
         return sets;
+    }
+
+    private List<HeardOfSets> observed(List<Json> changes) {
+        Map<Integer, PidSet> from = new HashMap<>();
+        int last = first + states.rounds().size() - 1;
+        for (Json json : changes) {
+            Json.Record change = expect.object(json, "a round with its stopped processes");
+            from.put(
+                    expect.integer(expect.member(change, "round"), "a round", first, last),
+                    expect.pidSet(expect.member(change, "processes"), n()));
+        }
+        List<HeardOfSets> rounds = new ArrayList<>();
+        PidSet stopped = PidSet.empty();
+        for (HeardOfSets sets : states.rounds()) {
+            stopped = from.getOrDefault(first + rounds.size(), stopped);
+            rounds.add(sets.observed(stopped));
+        }
+        return rounds;
     }
 
     private Moment moment(Json.Record json, Protocol<?> algorithm) {

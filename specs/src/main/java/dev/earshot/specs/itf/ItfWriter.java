@@ -2,6 +2,7 @@ package dev.earshot.specs.itf;
 
 import dev.earshot.specs.HeardOfSets;
 import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.lockstep.Moment;
@@ -51,6 +52,9 @@ public final class ItfWriter {
 
     /** The version for runs with collections, arrays, helper objects, optional numbers or a common coin. */
     static final int VERSION_WITH_COLLECTIONS = 4;
+
+    /** The version for observed runs, whose stopped processes an earlier reader would let go on. */
+    static final int VERSION_WITH_STOPS = 5;
 
     static final List<String> RESERVED = List.of("round", "phase", "ho");
 
@@ -223,8 +227,10 @@ public final class ItfWriter {
         List<Json> altered = altered(schedule, exact);
         int version = tags ? VERSION_WITH_TAGS : altered.isEmpty() ? VERSION : VERSION_WITH_ALTERED;
         boolean hasCommonCoin = schedule.coins().stream().anyMatch(toss -> toss.round() < Coins.INIT);
-        replay.put("version", Json.number(collections || hasCommonCoin ? VERSION_WITH_COLLECTIONS : version));
-        if (collections && tags) {
+        boolean observed = schedule.rounds().stream().anyMatch(HeardOfSets::isObserved);
+        version = collections || hasCommonCoin ? VERSION_WITH_COLLECTIONS : version;
+        replay.put("version", Json.number(observed ? VERSION_WITH_STOPS : version));
+        if ((collections || observed) && tags) {
             replay.put("tagged", Encoding.of(true));
         }
         replay.put("protocol", Json.text(schedule.protocol()));
@@ -242,6 +248,9 @@ public final class ItfWriter {
                 Json.array(schedule.coins().stream().map(ItfWriter::toss).toList()));
         if (!altered.isEmpty()) {
             replay.put("altered", Json.array(altered));
+        }
+        if (observed) {
+            replay.put("stopped", Json.array(stops(schedule)));
         }
         schedule.start().ifPresent(moment -> replay.put("start", start(protocol, moment, exact)));
         violation.ifPresent(broken -> replay.put("violation", violation(broken)));
@@ -268,6 +277,24 @@ public final class ItfWriter {
         members.put("initial", Json.record(fields(variables, moment.initial(), (field, value) -> exact.value(value))));
         members.put("now", Json.record(fields(variables, moment.now(), (field, value) -> exact.value(value))));
         return Json.record(members);
+    }
+
+    /** The stopped processes, for each round in which they are others than before. */
+    private static List<Json> stops(Schedule schedule) {
+        List<Json> changes = new ArrayList<>();
+        int round = schedule.start().map(Moment::round).orElse(0);
+        PidSet stopped = PidSet.empty();
+        for (HeardOfSets sets : schedule.rounds()) {
+            if (!sets.stopped().equals(stopped)) {
+                stopped = sets.stopped();
+                Map<String, Json> members = new LinkedHashMap<>();
+                members.put("round", Json.number(round));
+                members.put("processes", Encoding.set(stopped));
+                changes.add(Json.record(members));
+            }
+            round++;
+        }
+        return changes;
     }
 
     /** The messages that arrive altered, with their rounds. */

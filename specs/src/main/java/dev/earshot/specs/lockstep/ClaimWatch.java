@@ -49,11 +49,46 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
     public Optional<Violation> check(Lockstep<P> run) {
         Optional<Global<P>> before = run.hasStepped() ? Optional.of(run.before()) : Optional.empty();
         Object[][] kept = run.kept();
-        Optional<Violation> found = check(run.initial(), before, run.now());
+        Optional<Violation> found = run.real().isPresent() ? checkReal(run) : check(run.initial(), before, run.now());
         if (run.change("a claim", kept).isPresent()) {
             refuse(run, before, kept);
         }
         return found;
+    }
+
+    private Optional<Violation> checkReal(Lockstep<P> run) {
+        for (int i = 0; i < held.length; i++) {
+            Claim<P> claim = claims.get(i);
+            if (claim.kind() == Claim.Kind.REACHABLE) {
+                if (!reached.contains(claim.name()) && check(claim, run).isEmpty()) {
+                    reached.add(claim.name());
+                }
+            } else if (isAsked(protocol, claim, run.round(), true)) {
+                Optional<Violation> violation = check(claim, run);
+                if (violation.isPresent()) {
+                    return violation;
+                }
+                held[i]++;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Violation> checkReal(Claim<P> claim, Lockstep<P> run, RealStates<P> real) {
+        Predicate<RealStates.Cut<P>> holds = cut -> holds(claim, run.initial(), Optional.of(cut.before()), cut.now());
+        if (claim.kind() == Claim.Kind.REACHABLE) {
+            return real.reaches(holds)
+                    ? Optional.empty()
+                    : Optional.of(new Violation(claim.name(), claim.where(), run.round(), List.of(), "not reached"));
+        }
+        return real.refuting(holds, claim.kind() == Claim.Kind.STEP).map(found -> {
+            Violation it = explain(
+                    claim,
+                    run.initial(),
+                    Optional.of(found.cut().before()),
+                    found.cut().now());
+            return new Violation(it.claim(), it.where(), it.round(), it.witnesses(), it.falsePart() + found.when());
+        });
     }
 
     /** Refuses the claim that changed a state. */
@@ -98,6 +133,9 @@ public final class ClaimWatch<P extends RoundProcess<?, ?>> {
      * @throws dev.earshot.specs.ProtocolException if the code of the claim threw
      */
     public Optional<Violation> check(Claim<P> claim, Lockstep<P> run) {
+        if (run.real().isPresent()) {
+            return checkReal(claim, run, run.real().get());
+        }
         Optional<Global<P>> before = run.hasStepped() ? Optional.of(run.before()) : Optional.empty();
         return holds(claim, run.initial(), before, run.now())
                 ? Optional.empty()

@@ -198,7 +198,8 @@ public final class GlobalState<P extends RoundProcess<?, ?>> implements Global<P
         return known();
     }
 
-    private HeardOfSets known() {
+    /** The heard-of sets of the round that starts here. */
+    HeardOfSets known() {
         if (heardOf == null) {
             throw new IllegalStateException("the heard-of sets of round " + round
                     + " are asked for where there are none: heard() and heardCount() are for assumptions, good phases,"

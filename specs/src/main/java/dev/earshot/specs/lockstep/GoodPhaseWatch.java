@@ -1,7 +1,9 @@
 package dev.earshot.specs.lockstep;
 
+import dev.earshot.specs.Global;
 import dev.earshot.specs.GoodPhases;
 import dev.earshot.specs.ProcessHost.RoundOrder;
+import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import java.util.ArrayList;
@@ -156,38 +158,51 @@ public final class GoodPhaseWatch<P extends RoundProcess<?, ?>> {
         return phases.links().stream().map(phases::nameOf).anyMatch(watched);
     }
 
+    /** A goal is missed only if the running processes miss it: a stopped one had no part in the good rounds. */
     private Optional<Violation> check(String name, GoodPhases.Link<P> link, Lockstep<P> run) {
-        return !watched.test(name)
-                        || Evaluation.holds(
-                                name,
-                                link.where(),
-                                run.round(),
-                                () -> link.claim().holds(run.now()))
+        Predicate<Global<P>> claim = state -> Evaluation.holds(
+                name, link.where(), run.round(), () -> link.claim().holds(state));
+        if (!watched.test(name) || holdsNow(claim, run)) {
+            return Optional.empty();
+        }
+        Global<P> running = run.real().map(real -> real.running().now()).orElse(run.now());
+        return run.real().isPresent() && claim.test(running)
                 ? Optional.empty()
                 : Optional.of(Evaluation.violation(
                         protocol,
                         name,
                         link.where(),
-                        run.now(),
-                        run.now(),
-                        () -> link.claim().holds(run.now())));
+                        running,
+                        running,
+                        () -> link.claim().holds(running)));
+    }
+
+    /** If the condition throws on the made-up state of a stopped process, the running processes decide. */
+    private static <P extends RoundProcess<?, ?>> boolean holdsNow(Predicate<Global<P>> condition, Lockstep<P> run) {
+        try {
+            return condition.test(run.now());
+        } catch (ProtocolException e) {
+            return condition.test(run.real().orElseThrow(() -> e).running().now());
+        }
     }
 
     /** Whether the current state is one that good phases can start from. */
     public static <P extends RoundProcess<?, ?>> boolean canStart(GoodPhases<P> phases, Lockstep<P> run) {
         return phases.start()
-                .map(start -> Evaluation.holds(
-                        start.name(),
-                        start.where(),
-                        run.round(),
-                        () -> start.claim().holds(run.now())))
+                .map(start -> holdsNow(
+                        state -> Evaluation.holds(
+                                start.name(),
+                                start.where(),
+                                run.round(),
+                                () -> start.claim().holds(state)),
+                        run))
                 .orElse(true);
     }
 
     private static <P extends RoundProcess<?, ?>> boolean assumed(List<Assumption<P>> conditions, Lockstep<P> run) {
-        for (Assumption<P> condition : conditions) {
-            if (!Evaluation.holds(
-                    condition.name(), condition.where(), run.round() - 1, () -> condition.allows(run.before()))) {
+        for (Assumption<P> it : conditions) {
+            if (!run.satisfied(
+                    hearing -> Evaluation.holds(it.name(), it.where(), run.round() - 1, () -> it.allows(hearing)))) {
                 return false;
             }
         }

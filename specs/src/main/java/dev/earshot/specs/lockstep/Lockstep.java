@@ -10,10 +10,13 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.values.Uncopyable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -46,7 +49,14 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
 
     private final int first;
     private final SharedState shared;
-    private final Waiting<P> waiting;
+    private final Coordinators coordinators;
+    /** Null until the first observed round. */
+    private RealStates<P> real;
+
+    private PidSet stopped = PidSet.empty();
+    /** The stopped processes whose code threw in this round. */
+    private PidSet lost = PidSet.empty();
+
     private PidSet alive;
     private int round;
     /** Whether all have sent in the round that is next. */
@@ -78,7 +88,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     private Lockstep(Protocol<P> protocol, int n, int round, PidSet alive, Coordinators coordinators, Coins coins) {
         this.protocol = protocol;
         this.shared = new SharedState(protocol);
-        this.waiting = new Waiting<>(protocol, n);
+        this.coordinators = coordinators;
         this.first = round;
         this.round = round;
         this.alive = alive;
@@ -187,17 +197,66 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
             throw new IllegalArgumentException(
                     "heard-of sets of " + heardOf.n() + " processes given to a group of " + hosts.size());
         }
-        send();
+        send(heardOf);
         hasSent = false;
         commonCoin = null;
         before.hearing(heardOf);
         messages.check(round, heardOf.altered());
+        if (real != null || heardOf.isObserved()) {
+            observed().round(heardOf);
+        }
         for (int p = 0; p < hosts.size(); p++) {
-            update(p, heardOf);
+            try {
+                update(p, heardOf);
+            } catch (StepException | ProtocolException e) {
+                lose(p, e);
+            }
         }
         round++;
         alive = alive.and(heardOf.safeKernel());
         now.at(round, alive);
+        if (!stopped.isEmpty()) {
+            stopped.forEach(this::settleListener);
+        }
+        lost = PidSet.empty();
+    }
+
+    private RealStates<P> observed() {
+        real = real == null ? new RealStates<>(this, coordinators) : real;
+        return real;
+    }
+
+    /** Rethrows what the code of a running process threw. The step of a stopped one is made up, and is no failure. */
+    private void lose(int p, RuntimeException thrown) {
+        if (!stopped.contains(p)) {
+            throw thrown;
+        }
+        lost = lost.with(Pid.of(p));
+    }
+
+    /** A listener whose code threw goes on in the state of a running process, which is one of this round. */
+    private void settleListener(Pid p) {
+        ProcessHost<P> listener = hosts.get(p.index());
+        try {
+            real.output(p, lost.contains(p) ? Optional.empty() : output(listener));
+        } catch (StepException e) {
+            lost = lost.with(p);
+        }
+        if (lost.contains(p)) {
+            protocol.fields().copy(real.running().now().at(p), listener.process());
+            listener.moveTo(round);
+        }
+    }
+
+    /**
+     * The same as {@link #send()}, where the round may be observed.
+     *
+     * @hidden
+     */
+    @Internal
+    public void send(HeardOfSets coming) {
+        stopped = coming.stopped();
+        send();
     }
 
     /**
@@ -215,7 +274,11 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         messages.clear();
         for (int p = 0; p < hosts.size(); p++) {
             copy(hosts.get(p), earlier.get(p));
-            send(p);
+            try {
+                send(p);
+            } catch (StepException | ProtocolException e) {
+                lose(p, e);
+            }
         }
         hasSent = true;
     }
@@ -291,6 +354,47 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
         return before;
     }
 
+    GlobalState<P> earlier() {
+        return before;
+    }
+
+    /** What occurred in an observed run, if that differs from the current state. */
+    Optional<RealStates<P>> real() {
+        return real == null || real.isLockstep() ? Optional.empty() : Optional.of(real);
+    }
+
+    /**
+     * Evaluates a condition on the last round. If it throws on the made-up state of a stopped process, the running
+     * processes decide.
+     *
+     * @hidden
+     */
+    @Internal
+    public boolean satisfied(Predicate<Global<P>> condition) {
+        try {
+            return condition.test(before);
+        } catch (ProtocolException e) {
+            return condition.test(real().orElseThrow(() -> e).running().before());
+        }
+    }
+
+    /**
+     * Whether the last round kept the assumption. What is made up for a stopped process does not break it.
+     *
+     * @throws ProtocolException if the code of the assumption threw
+     * @hidden
+     */
+    @Internal
+    public boolean keeps(Assumption<P> assumption) {
+        return keeps(assumption, before, before.known());
+    }
+
+    /** The same for a state that has been given these heard-of sets. */
+    boolean keeps(Assumption<P> it, GlobalState<P> state, HeardOfSets sets) {
+        return (!sets.stopped().isEmpty() && observed().excuses(it, state, sets))
+                || Evaluation.holds(it.name(), it.where(), state.round(), () -> it.allows(state));
+    }
+
     /** The current state; it changes with the next step. */
     public GlobalState<P> now() {
         return now;
@@ -308,16 +412,29 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
     }
 
     /**
-     * The current output of the process, if any.
+     * The current output of the process, if any; for a stopped process, its last one.
      *
      * @throws StepException if the code of the process threw, or gave null
      */
     public Optional<?> output(Pid p) {
-        try {
-            return hosts.get(p.index()).output();
-        } catch (Throwable e) {
-            throw failed("output", p.index(), e);
+        Optional<?> output = output(actual(p.index()));
+        if (real != null && !stopped.contains(p)) {
+            real.output(p, output);
         }
+        return output;
+    }
+
+    private Optional<?> output(ProcessHost<P> host) {
+        try {
+            return host.output();
+        } catch (Throwable e) {
+            throw failed("output", host.process().id().index(), e);
+        }
+    }
+
+    /** The process itself, and not the listener that continues it once it has stopped. */
+    private ProcessHost<P> actual(int p) {
+        return real == null ? hosts.get(p) : real.stopped(Pid.of(p)).orElse(hosts.get(p));
     }
 
     /**
@@ -327,7 +444,7 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
      */
     public void checkOutputs() {
         for (int p = 0; p < hosts.size(); p++) {
-            P process = hosts.get(p).process();
+            P process = actual(p).process();
             Object[] kept = protocol.fields().values(process);
             output(Pid.of(p));
             shared.look();
@@ -346,9 +463,40 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
      */
     public void checkEnough(HeardOfSets heardOf) {
         for (int p = 0; p < hosts.size(); p++) {
-            waiting.ask(earlier.get(p), messages, heardOf);
+            askEnough(earlier.get(p), heardOf);
         }
         shared.look();
+    }
+
+    /** The process itself is added to those that it has heard of, as its own message is there first. */
+    private void askEnough(ProcessHost<P> host, HeardOfSets sets) {
+        P process = host.process();
+        Pid p = process.id();
+        PidSet heardOf = sets.of(p).with(p);
+        messages.deliver(p, heardOf, sets.altered(), slots);
+        Object[] kept = protocol.fields().values(process);
+        try {
+            if (protocol.spec()
+                    .enforced()
+                    .map(it -> it.claim().holds(process, heardOf.size()))
+                    .orElse(true)) {
+                host.enough(slots.mailbox());
+            }
+        } catch (Throwable e) {
+            Thrown.refuseOfMachine(e);
+            throw new ProtocolException(
+                    enough(host) + " of " + p + " threw " + Thrown.text(e) + " where it had heard of " + heardOf
+                            + ", so a run would fail that asks then; let it be defined of every part of what is sent",
+                    e);
+        }
+        protocol.fields().firstDifference(process, kept).ifPresent(field -> {
+            throw new ProtocolException(enough(host) + " of " + p + " changed field " + field
+                    + "; enough reads the state, only update changes it");
+        });
+    }
+
+    private String enough(ProcessHost<P> host) {
+        return protocol.name() + "." + protocol.roundName(host.round()) + ".enough";
     }
 
     /**
@@ -408,10 +556,12 @@ public final class Lockstep<P extends RoundProcess<?, ?>> {
                         + " said of another run");
     }
 
-    /** The field values of all processes, by process and field. */
+    /** The field values of all processes, by process and field; for a stopped process, its last ones. */
     public Object[][] values() {
-        return hosts.stream()
-                .map(host -> protocol.fields().values(host.process()))
-                .toArray(Object[][]::new);
+        Object[][] values = new Object[hosts.size()][];
+        for (int p = 0; p < values.length; p++) {
+            values[p] = protocol.fields().values(actual(p).process());
+        }
+        return values;
     }
 }

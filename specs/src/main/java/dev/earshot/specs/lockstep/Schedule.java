@@ -6,6 +6,7 @@ import dev.earshot.specs.ProcessHost.Coins;
 import dev.earshot.specs.ProcessHost.Coordinators;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
+import dev.earshot.specs.api.Internal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -80,6 +81,16 @@ public record Schedule(
     /** The same schedule with other coin tosses. */
     public Schedule with(List<RecordedCoins.Toss> tosses) {
         return new Schedule(protocol, parameters, inputs, coordinators, tosses, rounds, start);
+    }
+
+    /**
+     * The same schedule as one in which all processes do all rounds, for a run that is changed or continued.
+     *
+     * @hidden
+     */
+    @Internal
+    public Schedule unobserved() {
+        return withRounds(rounds.stream().map(HeardOfSets::unobserved).toList());
     }
 
     /** The same schedule cut after some rounds. */
@@ -195,8 +206,8 @@ public record Schedule(
         Lockstep<P> run = start(algorithm);
         try {
             for (int r = 0; r < kept.size(); r++) {
-                run.send();
                 HeardOfSets round = kept.get(r);
+                run.send(round);
                 kept.set(
                         r,
                         round.altering(round.altered().stream()
@@ -248,8 +259,8 @@ public record Schedule(
         for (int r = 0; r < rounds.size() && !assumptions.isEmpty(); r++) {
             run.now().hearing(rounds.get(r));
             for (Assumption<P> assumption : assumptions) {
-                if (!Evaluation.holds(assumption.name(), assumption.where(), r, () -> assumption.allows(run.now()))) {
-                    return sendThrows(run)
+                if (!run.keeps(assumption, run.now(), rounds.get(r))) {
+                    return sendThrows(run, rounds.get(r))
                             ? Optional.empty()
                             : Optional.of("round " + (r + 1) + " breaks the assumption \"" + assumption.name() + "\"");
                 }
@@ -261,9 +272,9 @@ public record Schedule(
         return Optional.empty();
     }
 
-    private static boolean sendThrows(Lockstep<?> run) {
+    private static boolean sendThrows(Lockstep<?> run, HeardOfSets coming) {
         try {
-            run.send();
+            run.send(coming);
             return false;
         } catch (StepException e) {
             return true;

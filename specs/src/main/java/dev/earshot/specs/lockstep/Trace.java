@@ -94,12 +94,14 @@ public record Trace(
         List<List<List<Object>>> states = new ArrayList<>();
         Optional<Violation> violation = Optional.empty();
         Optional<Spec.Constraint<P>> broken = Optional.empty();
+        // the results of an observed run are noted when its outputs are checked
+        boolean observed = schedule.rounds().stream().anyMatch(HeardOfSets::isObserved);
         int done = 0;
         try {
             while (true) {
                 states.add(values(run));
                 broken = broken.or(() -> brokenConstraint(run));
-                if (watched.test(Violation.DEFINEDNESS)) {
+                if (observed || watched.test(Violation.DEFINEDNESS)) {
                     run.checkOutputs();
                 }
                 violation = claims.check(run).or(() -> goodPhases.check(run));
@@ -255,6 +257,9 @@ public record Trace(
     }
 
     private static String heard(HeardOfSets sets, Pid p) {
+        if (sets.stopped().contains(p)) {
+            return "stopped";
+        }
         StringJoiner altered = new StringJoiner(", ", " altered {", "}").setEmptyValue("");
         for (HeardOfSets.Altered one : sets.altered()) {
             if (one.receiver().equals(p)) {

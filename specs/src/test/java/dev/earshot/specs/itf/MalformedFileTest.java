@@ -57,8 +57,8 @@ class MalformedFileTest {
                 wrong("'x': {'#map':[['p0',true],", "'y': {'#map':[['p0',true],", "26:5: the object has no member 'x'"),
                 wrong(
                         "'version': 1",
-                        "'version': 5",
-                        "7:18: version 5 of the format is unknown; this Earshot reads versions 1 to 4"),
+                        "'version': 6",
+                        "7:18: version 6 of the format is unknown; this Earshot reads versions 1 to 5"),
                 wrong(
                         "'earshot'",
                         "'other'",

@@ -54,7 +54,8 @@ public final class Continuations {
     }
 
     private static <P extends RoundProcess<?, ?>> Continuation search(
-            Protocol<P> protocol, Schedule run, Goal goal, ExplorationOptions options) {
+            Protocol<P> protocol, Schedule given, Goal goal, ExplorationOptions options) {
+        Schedule run = given.unobserved();
         Target<P> target = Target.of(protocol, goal);
         List<Assumption<P>> assumptions = Setup.assumptions(target.protocol(), options);
         protocol.brokenConstraint(run.n(), run.coordination()).ifPresent(broken -> {

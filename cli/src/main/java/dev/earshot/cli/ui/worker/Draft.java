@@ -46,8 +46,17 @@ public record Draft(
      *
      * @param matrix has {@code 1} where p hears of q, and {@code 0} elsewhere
      * @param lies what arrives instead of the message
+     * @param stopped in an observed run, a bit for each process that has stopped
      */
-    public record Round(String matrix, Map<Integer, String> lies) implements Serializable {
+    public record Round(
+            String matrix,
+            Map<Integer, String> lies,
+            @Nullable Long stopped) implements Serializable {
+        /** A round that all processes do. */
+        public Round(String matrix, Map<Integer, String> lies) {
+            this(matrix, lies, null);
+        }
+
         /** The drafts of a history share their rounds, though each was deserialised by itself. */
         public Round {
             matrix = matrix.intern();
@@ -73,7 +82,7 @@ public record Draft(
 
         /** The heard-of sets, without the lies. */
         HeardOfSets sets(int n) {
-            return HeardOfSets.of(IntStream.range(0, n)
+            HeardOfSets sets = HeardOfSets.of(IntStream.range(0, n)
                     .mapToObj(p -> {
                         long bits = 0;
                         for (int q = 0; q < n; q++) {
@@ -82,6 +91,7 @@ public record Draft(
                         return PidSet.ofBits(bits);
                     })
                     .toList());
+            return stopped == null ? sets : sets.observed(PidSet.ofBits(stopped));
         }
     }
 
@@ -115,6 +125,13 @@ public record Draft(
     /** The run cut after so many rounds. */
     public Draft first(int count) {
         return withRounds(rounds.subList(0, Math.min(count, rounds.size())));
+    }
+
+    /** The run as one in which nobody stops, since an edited run did not occur. */
+    Draft unobserved() {
+        return withRounds(rounds.stream()
+                .map(round -> round.stopped() == null ? round : new Round(round.matrix(), round.lies()))
+                .toList());
     }
 
     Draft withRounds(List<Round> others) {

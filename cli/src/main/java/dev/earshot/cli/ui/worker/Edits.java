@@ -45,12 +45,16 @@ final class Edits {
 
     private final Loaded loaded;
     private final Draft draft;
+    /** The draft with its stopped processes, which only a cut keeps. */
+    private final Draft observed;
+
     private final Form form;
     private final int n;
 
     Edits(Loaded loaded, Form form) {
-        this.loaded = loaded;
-        this.draft = loaded.draft();
+        this.loaded = loaded.unobserved();
+        this.draft = this.loaded.draft();
+        this.observed = loaded.draft();
         this.form = form;
         this.n = draft.n();
     }
@@ -65,7 +69,7 @@ final class Edits {
             case RANDOM -> replaced(RandomRounds.draw(loaded.after(step(1) - 1), count(), form));
             case ADD -> add(form.number("count", 1, Draft.ROUNDS));
             case DELETE -> delete(step(1) - 1);
-            case END -> draft.first(step(0));
+            case END -> observed.first(step(0));
             case INPUT ->
                 draft.withSetup(draft.parameters(), with(draft.inputs(), process("process"), form.text("value")));
             case SIZE -> resize(form.number("n", 1, Draft.PROCESSES));

@@ -129,7 +129,7 @@ final class JunitSource {
                 + schedule.coordinators().size();
         return size <= LITERALS
                 && schedule.start().isEmpty()
-                && schedule.rounds().stream().allMatch(sets -> sets.altered().isEmpty())
+                && schedule.rounds().stream().allMatch(sets -> sets.altered().isEmpty() && !sets.isObserved())
                 && schedule.inputs().stream().allMatch(it -> it instanceof Integer || it instanceof Boolean);
     }
 

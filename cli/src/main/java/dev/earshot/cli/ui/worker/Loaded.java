@@ -101,7 +101,10 @@ final class Loaded {
                     .forEach(lie -> lies.put(
                             lie.receiver().index() * n + lie.sender().index(),
                             ValueText.of(lie.message(), comparators(protocol))));
-            rounds.add(new Draft.Round(Draft.Round.of(sets).matrix(), lies));
+            rounds.add(new Draft.Round(
+                    Draft.Round.of(sets).matrix(),
+                    lies,
+                    sets.isObserved() ? sets.stopped().bits() : null));
         }
         return new Draft(
                 protocol.type().getName(),
@@ -135,6 +138,11 @@ final class Loaded {
             texts.add(Map.copyOf(fields));
         }
         return List.copyOf(texts);
+    }
+
+    /** The same run as one in which nobody stops. */
+    Loaded unobserved() {
+        return draft.equals(draft.unobserved()) ? this : new Loaded(protocol, draft.unobserved(), progress);
     }
 
     Draft draft() {
@@ -203,7 +211,7 @@ final class Loaded {
         Lockstep<?> run = setup.start(protocol);
         for (int i = 0; i < count; i++) {
             progress.accept(i + 1);
-            run.send();
+            run.send(draft.rounds().get(i).sets(draft.n()));
             rounds.add(transmission(run, i));
             run.step(rounds.get(i));
         }

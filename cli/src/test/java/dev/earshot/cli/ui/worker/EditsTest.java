@@ -7,6 +7,8 @@ import dev.earshot.cli.console.Console;
 import dev.earshot.cli.ui.worker.Wire.Call;
 import dev.earshot.cli.ui.worker.Wire.Task;
 import dev.earshot.specs.HeardOfSets;
+import dev.earshot.specs.Pid;
+import dev.earshot.specs.PidSet;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.toy.ToyUniformVoting;
@@ -68,6 +70,29 @@ class EditsTest {
                 "lie&at=1&from=1&to=0&value=");
 
         assertThat(draft.rounds().get(0).hears(1)).isFalse();
+    }
+
+    @Test
+    void a_stopped_process_stays_so_when_its_run_is_opened_or_cut_and_goes_on_when_it_is_edited() {
+        Protocol<?> protocol = Protocol.of(ToyUniformVoting.class, Map.of());
+        HeardOfSets alone = HeardOfSets.same(2, PidSet.of(Pid.of(1))).observed(PidSet.of(Pid.of(0)));
+        Schedule kept = new Schedule(
+                protocol.type().getName(), Map.of(), List.of(0, 1), List.of(), List.of(), List.of(alone, alone));
+        Loaded loaded = new Loaded(protocol, Loaded.draft(protocol, kept), step -> {});
+
+        Draft cut = new Edits(loaded, Form.parse("edit=end&at=1")).apply();
+        Draft edited = new Edits(loaded, Form.parse("edit=hear&at=2&from=1&to=0")).apply();
+
+        assertThat(loaded.executed().steps().get(1).cells().get(0).changed()).isEmpty();
+        assertThat(new Loaded(protocol, cut, step -> {}).schedule(1)).isEqualTo(kept.first(1));
+        assertThat(new Loaded(protocol, edited, step -> {})
+                        .executed()
+                        .steps()
+                        .get(1)
+                        .cells()
+                        .get(0)
+                        .changed())
+                .isNotEmpty();
     }
 
     @Test
