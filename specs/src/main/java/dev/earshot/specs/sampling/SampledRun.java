@@ -32,6 +32,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
     private final GoodPhaseWatch<P> goodPhases;
     private final RoundSource<P> source;
     private final Optional<Alterations<P>> alterations;
+    private final Optional<Partition> partition;
     private final Consumer<Lockstep<P>> observer;
     private final RandomGenerator random;
     private final List<Object> inputs = new ArrayList<>();
@@ -48,6 +49,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
             ClaimWatch<P> claims,
             RoundSource<P> source,
             Optional<Alterations<P>> alterations,
+            Optional<Partition> partition,
             RandomGenerator random,
             Consumer<Lockstep<P>> observer) {
         this.observer = observer;
@@ -56,6 +58,7 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
         this.goodPhases = new GoodPhaseWatch<>(protocol);
         this.source = source;
         this.alterations = alterations;
+        this.partition = partition;
         this.random = random;
         RecordedCoins tossed;
         Lockstep<P> started;
@@ -67,11 +70,16 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
             }
             inputs.clear();
             coordinators.clear();
-            for (int p = 0; p < n; p++) {
+            // a constraint or a given may exclude what suits the partition
+            boolean byParts = partition.isPresent() && tries == 1;
+            if (byParts) {
+                inputs.addAll(partition.get().inputs(domain, random));
+            }
+            while (inputs.size() < n) {
                 inputs.add(domain.get(random.nextInt(domain.size())));
             }
             tossed = RecordedCoins.seeded(random.nextLong());
-            boolean inTurn = random.nextBoolean();
+            boolean inTurn = byParts || random.nextBoolean();
             drawn = number -> coordinator(number, inTurn);
             started = Lockstep.start(protocol, inputs, drawn, tossed);
         } while (protocol.brokenConstraint(n, drawn).isPresent()
@@ -112,7 +120,9 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
     Optional<Trace> run(int randomRounds, Optional<Exercise<P>> exercise) {
         RoundOrder order = RoundOrder.of(protocol.rounds());
         int perPhase = order.perPhase();
-        int notBefore = perPhase * random.nextInt(randomRounds / perPhase + 1);
+        // good phases would end a partition
+        int phases = randomRounds / perPhase;
+        int notBefore = perPhase * (partition.isPresent() ? phases : random.nextInt(phases + 1));
         boolean pending = exercise.isPresent();
         int made = 0;
         while (violation.isEmpty()) {
@@ -149,7 +159,12 @@ final class SampledRun<P extends RoundProcess<?, ?>> {
 
     private HeardOfSets randomSets() {
         UnaryOperator<HeardOfSets> network = network();
-        return run.reading("an assumption of " + protocol.name(), () -> source.next(run.now(), random, network))
+        return run.reading(
+                        "an assumption of " + protocol.name(),
+                        () -> partition
+                                .map(it -> it.in(run.round()))
+                                .filter(sets -> source.allows(run.now(), sets))
+                                .or(() -> source.next(run.now(), random, network)))
                 .orElseThrow(() -> new ProtocolException("no heard-of sets found for round " + run.round() + " of "
                         + protocol.name() + " among " + run.n() + " in " + RoundSource.TRIES + " tries, under "
                         + source.names() + "; name a predicate that can generate them, or weaken the condition"));

@@ -1,10 +1,12 @@
 package dev.earshot.specs.sampling;
 
+import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundPredicate;
 import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.Spec.Assumption;
 import dev.earshot.specs.Spec.Claim;
+import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.ClaimWatch;
 import dev.earshot.specs.lockstep.Lockstep;
 import dev.earshot.specs.lockstep.Protocol;
@@ -19,6 +21,7 @@ import java.util.function.IntPredicate;
 
 /**
  * Random lock-step runs of an algorithm under its assumptions, with every claim watched and every good phase exercised.
+ * Every fourth run, from the second on, has a partition that lasts for many rounds, as far as the assumptions allow it.
  * The seed alone determines the runs. A sampler is immutable; its setters return a new one.
  *
  * <pre>{@code
@@ -35,6 +38,8 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
     private final int runs;
     private final long seed;
     private final Optional<RoundPredicate<P>> under;
+    /** One of so many runs has a partition. */
+    private final int every;
 
     private Sampler(
             Protocol<P> protocol,
@@ -43,7 +48,8 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
             int rounds,
             int runs,
             long seed,
-            Optional<RoundPredicate<P>> under) {
+            Optional<RoundPredicate<P>> under,
+            int every) {
         this.protocol = protocol;
         this.n = n;
         this.values = values;
@@ -51,6 +57,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         this.runs = runs;
         this.seed = seed;
         this.under = under;
+        this.every = every;
     }
 
     /**
@@ -64,7 +71,7 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
             throw new IllegalArgumentException(protocol.name() + " is not for this group: " + broken);
         });
         int rounds = Math.max(8, 4 * protocol.rounds().size());
-        return new Sampler<>(protocol, n, 2, rounds, 1000, 0, Optional.empty());
+        return new Sampler<>(protocol, n, 2, rounds, 1000, 0, Optional.empty(), 4);
     }
 
     private static int atLeast(int least, int count, String what) {
@@ -76,22 +83,22 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
 
     /** Draws inputs from this many values of the input type, starting with the first. */
     public Sampler<P> values(int count) {
-        return new Sampler<>(protocol, n, atLeast(1, count, "values"), rounds, runs, seed, under);
+        return new Sampler<>(protocol, n, atLeast(1, count, "values"), rounds, runs, seed, under, every);
     }
 
     /** With this many random rounds in each run, the rounds of good phases not counted. */
     public Sampler<P> rounds(int count) {
-        return new Sampler<>(protocol, n, values, atLeast(0, count, "rounds"), runs, seed, under);
+        return new Sampler<>(protocol, n, values, atLeast(0, count, "rounds"), runs, seed, under, every);
     }
 
     /** With at most this many runs. */
     public Sampler<P> runs(int count) {
-        return new Sampler<>(protocol, n, values, rounds, atLeast(1, count, "runs"), seed, under);
+        return new Sampler<>(protocol, n, values, rounds, atLeast(1, count, "runs"), seed, under, every);
     }
 
     /** With another seed. */
     public Sampler<P> seed(long newSeed) {
-        return new Sampler<>(protocol, n, values, rounds, runs, newSeed, under);
+        return new Sampler<>(protocol, n, values, rounds, runs, newSeed, under, every);
     }
 
     /**
@@ -100,7 +107,17 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
      * conditions.
      */
     public Sampler<P> under(RoundPredicate<P> predicate) {
-        return new Sampler<>(protocol, n, values, rounds, runs, seed, Optional.of(predicate));
+        return new Sampler<>(protocol, n, values, rounds, runs, seed, Optional.of(predicate), every);
+    }
+
+    /**
+     * With a partition in one of so many runs, or in none for 0. The first partition is one of lasting halves.
+     *
+     * @hidden
+     */
+    @Internal
+    public Sampler<P> partitionEvery(int count) {
+        return new Sampler<>(protocol, n, values, rounds, runs, seed, under, count);
     }
 
     /**
@@ -164,8 +181,9 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
         Optional<Trace> failure = Optional.empty();
         boolean more = true;
         while (run < runs && failure.isEmpty() && more) {
-            SampledRun<P> it =
-                    new SampledRun<>(protocol, n, domain, claims, source, alterations, root.split(), observer);
+            SplittableRandom random = root.split();
+            SampledRun<P> it = new SampledRun<>(
+                    protocol, n, domain, claims, source, alterations, partition(first + run, random), random, observer);
             Optional<Exercise<P>> exercise = exercises.isEmpty()
                     ? Optional.empty()
                     : Optional.of(exercises.get((first + run) % exercises.size()));
@@ -188,6 +206,13 @@ public final class Sampler<P extends RoundProcess<?, ?>> {
                         .filter(name -> !reached.contains(name))
                         .toList(),
                 exercises.stream().map(Exercise::result).toList());
+    }
+
+    private Optional<Partition> partition(int run, SplittableRandom random) {
+        if (every == 0 || run % every != 1 % every) {
+            return Optional.empty();
+        }
+        return Optional.of(Partition.numbered(run / every, n, RoundOrder.of(protocol.rounds()), random));
     }
 
     /** A predicate that the user chose, as an assumption. */

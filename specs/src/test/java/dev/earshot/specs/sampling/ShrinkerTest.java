@@ -33,7 +33,7 @@ class ShrinkerTest {
     @Test
     void a_long_run_among_seven_becomes_one_round_among_three() {
         Protocol<ToyOneThirdRule<Integer>> broken = Protocol.of(() -> new ToyOneThirdRule<Integer>(3, 3));
-        Trace found = failure(Sampler.of(broken, 7).rounds(20).values(3));
+        Trace found = failure(Sampler.of(broken, 7).partitionEvery(0).rounds(20).values(3));
 
         Trace shrunk = Shrinker.of(broken).shrink(found.schedule());
 
@@ -155,8 +155,8 @@ class ShrinkerTest {
     @Test
     void a_schedule_outside_the_assumptions_is_shrunk_only_under_another_predicate() {
         Protocol<ToyUniformVoting<Integer>> right = Protocol.of(() -> new ToyUniformVoting<Integer>());
-        Schedule outside =
-                failure(Sampler.of(right, 4).under(PerRound.nonEmpty())).schedule();
+        Schedule outside = failure(Sampler.of(right, 4).partitionEvery(0).under(PerRound.nonEmpty()))
+                .schedule();
 
         assertThatThrownBy(() -> Shrinker.of(right).shrink(outside))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -3,6 +3,7 @@ package dev.earshot.verifier.counterexample;
 import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -10,6 +11,8 @@ import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.specs.sampling.GuidedRuns;
+import dev.earshot.specs.sampling.Sample;
+import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.sampling.Shrinker;
 import dev.earshot.verifier.explore.question.NeverReached;
 import dev.earshot.verifier.obligation.Obligations;
@@ -27,6 +30,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -63,22 +67,35 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     /** The rounds of the occasional long run. */
     private static final int LONGEST = 300;
 
+    /** The groups beyond {@link #LARGEST} that are split into halves. */
+    private static final int[] FAR = {63, 64};
+    /** How often parameters are drawn for the halves of a usual group. */
+    private static final int DRAWS = 6;
+
     private static final int VALUES = 2;
     private static final long SHRINKING = 60_000;
 
     /**
-     * How hard to look. The stages have different seeds.
+     * How hard to look.
      *
      * @hidden
      */
     public enum Stage {
-        BRIEF(12_000_000),
-        THOROUGH(100_000_000);
+        BRIEF(12_000_000, 500_000, 0),
+        THOROUGH(100_000_000, 8_000_000, 1),
+        /** For code that nothing else searches. */
+        ONLY(12_000_000, 8_000_000, 0);
 
         private final long effort;
+        /** The further effort for partitions. */
+        private final long partitions;
 
-        Stage(long effort) {
+        private final long seed;
+
+        Stage(long effort, long partitions, long seed) {
             this.effort = effort;
+            this.partitions = partitions;
+            this.seed = seed;
         }
 
         /** Its budget. */
@@ -134,7 +151,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         this.stage = stage;
         this.aim = aim;
         this.cancelled = cancelled;
-        this.random = new SplittableRandom(stage.ordinal());
+        this.random = new SplittableRandom(stage.seed);
         this.parameters = new ParameterEdges<>(protocol, random);
         claims.forEach(claim -> this.claims.add(claim.equals(Obligations.DEFINEDNESS) ? Violation.DEFINEDNESS : claim));
     }
@@ -157,7 +174,9 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
 
     private Result result(Protocol<P> protocol) {
         if (!claims.isEmpty() && protocol.inputs().isKnown()) {
-            passes(sizes(protocol.isAltered()));
+            List<Integer> sizes = sizes(protocol.isAltered());
+            passes(sizes);
+            partitions(protocol, sizes);
         }
         Map<String, Trace> runs = new LinkedHashMap<>();
         found.forEach((claim, trace) ->
@@ -218,6 +237,85 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
             }
             end = broken() > broken ? pass + 1 + FURTHER_PASSES : end;
         }
+    }
+
+    /**
+     * Splits each group into halves, the smallest first, and spends what is left on other partitions. Every size up to
+     * {@link #LARGEST} is tried, so a threshold in that range is met from both sides, whatever code computes it. A
+     * quorum that stops growing shows in all larger groups, of which a few are tried.
+     */
+    private void partitions(Protocol<P> protocol, List<Integer> usual) {
+        Set<String> safety = new HashSet<>();
+        protocol.spec().claims().stream()
+                .filter(claim -> claim.kind() != Claim.Kind.REACHABLE)
+                .forEach(claim -> safety.add(claim.name()));
+        safety.add(Violation.DEFINEDNESS);
+        IntStream larger = protocol.isAltered()
+                ? IntStream.empty()
+                : IntStream.concat(IntStream.rangeClosed(1, LARGEST), IntStream.of(FAR));
+        int[] sizes = IntStream.concat(usual.stream().mapToInt(n -> n), larger)
+                .filter(n -> n > 1 && aim.fewest() <= n && n <= aim.most())
+                .sorted()
+                .distinct()
+                .toArray();
+        long left = stage.partitions;
+        Set<Group> halved = new HashSet<>();
+        for (int n : sizes) {
+            for (int draw = 0; draw < (n <= LARGEST_USUAL ? DRAWS : 1) && left > 0 && parameters.allows(n); draw++) {
+                Protocol<P> instance = parameters.next(n);
+                // a run ends at its first false claim, and may break others later
+                for (boolean again = halved.add(new Group(n, instance.parameters())); again; ) {
+                    int open = open(n).size();
+                    left -= partitioned(instance, n, safety, 0, 1);
+                    again = open(n).size() < open;
+                }
+            }
+        }
+        List<Integer> small =
+                usual.stream().filter(n -> n > 1).limit(LARGEST_USUAL - 1).toList();
+        for (int turn = 0; left > 0 && !small.isEmpty(); turn++) {
+            int n = small.get(turn % small.size());
+            left -= partitioned(parameters.next(n), n, safety, 1, 2 * (Math.min(n, LARGEST_USUAL) - 1));
+        }
+    }
+
+    /** Makes these runs of a sample of partitions, and gives their effort. */
+    private long partitioned(Protocol<P> instance, int n, Set<String> safety, int first, int count) {
+        Set<String> wanted = open(n);
+        wanted.retainAll(safety);
+        long perRound = n * (n + 8L) * (4 + wanted.size());
+        if (wanted.isEmpty() || cancelled.getAsBoolean()) {
+            return stage.partitions;
+        }
+        Set<String> others = new HashSet<>();
+        instance.spec().claims().forEach(claim -> others.add(claim.name()));
+        instance.spec().terminations().forEach(phases -> others.add(phases.name()));
+        others.removeAll(wanted);
+        int rounds = Math.min(
+                aim.longest(),
+                Math.max(PHASES, (first == 0 ? 4 : 3) * instance.rounds().size()));
+        try {
+            Protocol<P> watched =
+                    instance.withClaims(spec -> spec.include(instance.spec(), name -> !others.contains(name)));
+            Sample sample = Sampler.of(watched, n)
+                    .partitionEvery(1)
+                    .rounds(rounds)
+                    .runs(count)
+                    .seed(random.nextLong())
+                    .sampleFrom(first);
+            IntStream.range(0, sample.runs()).forEach(run -> sampled.accept(n));
+            longest = Math.max(longest, rounds);
+            sample.failure().ifPresent(trace -> {
+                String claim = trace.violation().orElseThrow().claim();
+                if (wanted.contains(claim)) {
+                    executed(instance, new GuidedRuns.Hit(claim, claim, trace.schedule()))
+                            .ifPresent(run -> found.put(claim, run));
+                }
+            });
+        } catch (ProtocolException | IllegalArgumentException e) {
+            // as in a guided run: code that throws has an obligation of its own, and some groups have no inputs
+        }
+        return perRound * Math.max(1, rounds) * count;
     }
 
     private long broken() {

@@ -33,7 +33,7 @@ public record UnreadCode(Map<String, Trace> runs, String note) {
                 .forEach(claim -> claims.add(claim.name()));
         String unproved = "nothing is proved of code that cannot be read; ";
         try {
-            SampledRuns.Result found = SampledRuns.search(protocol, claims, SampledRuns.Stage.BRIEF, cancelled);
+            SampledRuns.Result found = SampledRuns.search(protocol, claims, SampledRuns.Stage.ONLY, cancelled);
             return new UnreadCode(
                     found.runs(),
                     unproved + "against " + (found.runs().isEmpty() ? "its" : "the other") + " claims "

@@ -133,6 +133,7 @@ final class Examples {
 
         private void uniform() {
             if (Sampler.of(protocol, n)
+                    .partitionEvery(0)
                     .values(VALUES)
                     .seed(batches)
                     .sample(done -> 3 * left > 2 * rounds, this::observe)

@@ -1,0 +1,90 @@
+package dev.earshot.verifier.counterexample;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.earshot.specs.Consensus;
+import dev.earshot.specs.Parameter;
+import dev.earshot.specs.lockstep.Protocol;
+import dev.earshot.specs.lockstep.Schedule;
+import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.toy.ToyBallots;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Quorums that are wrong only from some size on, in the search that {@code verify} makes even of unread code. */
+@NullMarked
+@Tag("medium")
+class WrongQuorumsTest {
+    static final class TwoFPlusOne extends ToyBallots {
+        @Parameter("the faults tolerated")
+        final int f;
+
+        TwoFPlusOne(int f) {
+            this.f = f;
+        }
+
+        @Override
+        protected int promises() {
+            return 2 * f + 1;
+        }
+    }
+
+    static final class Eleven extends ToyBallots {
+        @Override
+        protected int promises() {
+            return 11;
+        }
+    }
+
+    static final class Flexible extends ToyBallots {
+        @Override
+        protected int promises() {
+            return n() < 9 ? n() - 1 : n() - 2;
+        }
+
+        @Override
+        protected int acknowledgements() {
+            return 2;
+        }
+    }
+
+    private static Schedule refuting(Protocol<?> protocol) {
+        Trace run = Objects.requireNonNull(
+                UnreadCode.search(protocol, Set.of(), () -> false).runs().get("agreement"));
+
+        assertThat(Trace.execute(protocol.withParameters(run.schedule().parameters()), run.schedule())
+                        .violation())
+                .isPresent()
+                .isEqualTo(run.violation());
+        return run.schedule();
+    }
+
+    @Test
+    void a_quorum_of_2f_plus_1_is_refuted_with_six_processes() {
+        Schedule run = refuting(Protocol.of(() -> new TwoFPlusOne(1), spec -> {
+            spec.constrain("n > 3f", p -> p.f >= 1 && p.n() > 3 * p.f);
+            spec.property("agreement", Consensus.agreement());
+        }));
+
+        assertThat(run.n()).isEqualTo(6);
+        assertThat(run.parameters()).isEqualTo(Map.of("f", 1));
+    }
+
+    @Test
+    void a_constant_quorum_is_refuted_with_twice_as_many_processes() {
+        Schedule run = refuting(Protocol.of(Eleven::new, spec -> spec.property("agreement", Consensus.agreement())));
+
+        assertThat(run.n()).isEqualTo(22);
+    }
+
+    @Test
+    void quorums_of_different_sizes_that_just_miss_each_other_are_refuted() {
+        Schedule run = refuting(Protocol.of(Flexible::new, spec -> spec.property("agreement", Consensus.agreement())));
+
+        assertThat(run.n()).isGreaterThanOrEqualTo(9);
+    }
+}
