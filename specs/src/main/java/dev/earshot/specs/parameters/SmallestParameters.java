@@ -10,7 +10,12 @@ import java.util.stream.IntStream;
 
 /** Completes the parameters of a protocol with the smallest values that its constructor and constraints allow. */
 public final class SmallestParameters {
-    private static final int LARGEST_GROUP = 7;
+    /** Groups up to this size are always tried. */
+    private static final int SMALL_GROUP = 7;
+
+    private static final int LARGEST_GROUP = 32;
+    /** A larger group is tried if it has at most so many values of the missing parameters. */
+    private static final int MOST_VALUES = 256;
 
     private SmallestParameters() {}
 
@@ -19,7 +24,11 @@ public final class SmallestParameters {
         if (given.keySet().containsAll(Protocol.parameterTexts(type).keySet())) {
             return Optional.of(given);
         }
+        long missing = Protocol.parameterTexts(type).keySet().stream()
+                .filter(name -> !given.containsKey(name))
+                .count();
         Optional<Map<String, Integer>> found = IntStream.rangeClosed(1, LARGEST_GROUP)
+                .filter(n -> n <= SMALL_GROUP || Math.pow(n + 1, (double) missing) <= MOST_VALUES)
                 .mapToObj(n -> of(type, given, n))
                 .flatMap(Optional::stream)
                 .findFirst();

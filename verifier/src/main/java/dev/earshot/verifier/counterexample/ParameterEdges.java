@@ -57,6 +57,20 @@ final class ParameterEdges<P extends RoundProcess<?, ?>> {
         return load(values).orElseThrow();
     }
 
+    /** The same, but mostly with no parameter that can be lowered, or none that can be raised: quorums are smallest there. */
+    Protocol<P> corner(int n) {
+        if (names.size() < 2 || random.nextInt(4) == 0) {
+            return next(n);
+        }
+        List<Integer> values = among(n).get(random.nextInt(among(n).size()));
+        int step = random.nextInt(3) == 0 ? 1 : -1;
+        int first = random.nextInt(names.size());
+        for (int i = 0; i < names.size(); i++) {
+            values = moved(n, values, (first + i) % names.size(), step);
+        }
+        return load(values).orElseThrow();
+    }
+
     /** Prefers an end that a constraint sets to the end of the range. */
     private List<Integer> atEdge(int n, List<Integer> values, int index) {
         int step = random.nextBoolean() ? 1 : -1;

@@ -18,6 +18,7 @@ import dev.earshot.verifier.explore.question.NeverReached;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
@@ -67,8 +68,8 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     /** The rounds of the occasional long run. */
     private static final int LONGEST = 300;
 
-    /** The groups beyond {@link #LARGEST} that are split into halves. */
-    private static final int[] FAR = {63, 64};
+    /** This group and the one before it are split into halves too. */
+    private static final int FAR = 64;
     /** How often parameters are drawn for the halves of a usual group. */
     private static final int DRAWS = 6;
 
@@ -242,41 +243,51 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     /**
      * Splits each group into halves, the smallest first, and spends what is left on other partitions. Every size up to
      * {@link #LARGEST} is tried, so a threshold in that range is met from both sides, whatever code computes it. A
-     * quorum that stops growing shows in all larger groups, of which a few are tried.
+     * quorum that stops growing shows in all larger groups, of which an odd and an even one are tried.
      */
     private void partitions(Protocol<P> protocol, List<Integer> usual) {
-        Set<String> safety = new HashSet<>();
+        Set<String> safety = new HashSet<>(Set.of(Violation.DEFINEDNESS));
         protocol.spec().claims().stream()
                 .filter(claim -> claim.kind() != Claim.Kind.REACHABLE)
                 .forEach(claim -> safety.add(claim.name()));
-        safety.add(Violation.DEFINEDNESS);
-        IntStream larger = protocol.isAltered()
-                ? IntStream.empty()
-                : IntStream.concat(IntStream.rangeClosed(1, LARGEST), IntStream.of(FAR));
-        int[] sizes = IntStream.concat(usual.stream().mapToInt(n -> n), larger)
-                .filter(n -> n > 1 && aim.fewest() <= n && n <= aim.most())
-                .sorted()
-                .distinct()
-                .toArray();
         long left = stage.partitions;
-        Set<Group> halved = new HashSet<>();
-        for (int n : sizes) {
-            for (int draw = 0; draw < (n <= LARGEST_USUAL ? DRAWS : 1) && left > 0 && parameters.allows(n); draw++) {
-                Protocol<P> instance = parameters.next(n);
-                // a run ends at its first false claim, and may break others later
-                for (boolean again = halved.add(new Group(n, instance.parameters())); again; ) {
-                    int open = open(n).size();
-                    left -= partitioned(instance, n, safety, 0, 1);
-                    again = open(n).size() < open;
-                }
-            }
+        for (int n = Math.max(2, aim.fewest()); n <= Math.min(aim.most(), LARGEST_LEAST) && left > 0; n++) {
+            boolean isFurther = !protocol.isAltered() && (n <= LARGEST || n == FAR - 1 || n == FAR);
+            left -= usual.contains(n) || isFurther ? halved(n, safety) : 0;
+        }
+        // a run is easier to read in the smallest group that has one
+        boolean isFar = found.values().stream().anyMatch(run -> run.schedule().n() >= FAR - 1);
+        for (int n = Math.max(LARGEST + 1, aim.fewest()); isFar && n < FAR - 1; n++) {
+            halved(n, safety);
         }
         List<Integer> small =
                 usual.stream().filter(n -> n > 1).limit(LARGEST_USUAL - 1).toList();
-        for (int turn = 0; left > 0 && !small.isEmpty(); turn++) {
-            int n = small.get(turn % small.size());
-            left -= partitioned(parameters.next(n), n, safety, 1, 2 * (Math.min(n, LARGEST_USUAL) - 1));
+        long[] spent = new long[LARGEST_LEAST + 1];
+        while (left > 0 && !small.isEmpty()) {
+            int n = Collections.min(small, Comparator.comparingLong(size -> spent[size]));
+            long effort = partitioned(parameters.corner(n), n, safety, 1, 2 * (Math.min(n, LARGEST_USUAL) - 1));
+            spent[n] += effort;
+            left -= effort;
         }
+    }
+
+    /** Splits a group into halves, a usual one with several values of the parameters, and gives the effort. */
+    private long halved(int n, Set<String> safety) {
+        if (open(n).stream().noneMatch(safety::contains) || cancelled.getAsBoolean() || !parameters.allows(n)) {
+            return 0;
+        }
+        long effort = 0;
+        Set<Map<String, Integer>> tried = new HashSet<>();
+        for (int draw = 0; draw < (n <= LARGEST_USUAL ? DRAWS : 1); draw++) {
+            Protocol<P> instance = parameters.corner(n);
+            // a run ends at its first false claim, and may break others later
+            for (boolean again = tried.add(instance.parameters()); again; ) {
+                int open = open(n).size();
+                effort += partitioned(instance, n, safety, 0, 1);
+                again = open(n).size() < open;
+            }
+        }
+        return effort;
     }
 
     /** Makes these runs of a sample of partitions, and gives their effort. */
@@ -293,7 +304,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
         others.removeAll(wanted);
         int rounds = Math.min(
                 aim.longest(),
-                Math.max(PHASES, (first == 0 ? 4 : 3) * instance.rounds().size()));
+                Math.max(PHASES, (first == 0 ? 4 : 2) * instance.rounds().size()));
         try {
             Protocol<P> watched =
                     instance.withClaims(spec -> spec.include(instance.spec(), name -> !others.contains(name)));
@@ -363,6 +374,10 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     }
 
     private Optional<GuidedRuns<P>> guided(Protocol<P> instance, int n) {
+        if (n > GuidedRuns.LARGEST_N) {
+            // such a group has partitions only
+            return Optional.empty();
+        }
         try {
             return Optional.of(new GuidedRuns<>(instance, n, instance.spec().assumptions(), VALUES, random.nextLong()));
         } catch (ProtocolException e) {

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.earshot.specs.Consensus;
 import dev.earshot.specs.Parameter;
+import dev.earshot.specs.Spec;
+import dev.earshot.specs.Specification;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
 import dev.earshot.specs.lockstep.Trace;
+import dev.earshot.specs.parameters.SmallestParameters;
 import dev.earshot.specs.toy.ToyBallots;
 import java.util.Map;
 import java.util.Objects;
@@ -31,12 +34,19 @@ class WrongQuorumsTest {
         protected int promises() {
             return 2 * f + 1;
         }
+
+        static final class Claims implements Specification<TwoFPlusOne> {
+            @Override
+            public void specify(Spec<TwoFPlusOne> spec) {
+                spec.constrain("n > 3f, f >= 3", p -> p.f >= 3 && p.n() > 3 * p.f);
+            }
+        }
     }
 
-    static final class Eleven extends ToyBallots {
+    static final class Seventeen extends ToyBallots {
         @Override
         protected int promises() {
-            return 11;
+            return 17;
         }
     }
 
@@ -75,10 +85,25 @@ class WrongQuorumsTest {
     }
 
     @Test
-    void a_constant_quorum_is_refuted_with_twice_as_many_processes() {
-        Schedule run = refuting(Protocol.of(Eleven::new, spec -> spec.property("agreement", Consensus.agreement())));
+    void parameters_are_found_where_only_larger_groups_are_allowed() {
+        assertThat(SmallestParameters.of(TwoFPlusOne.class, Map.of())).contains(Map.of("f", 3));
+    }
 
-        assertThat(run.n()).isEqualTo(22);
+    @Test
+    void a_constant_quorum_is_refuted_with_twice_as_many_processes() {
+        Schedule run = refuting(Protocol.of(Seventeen::new, spec -> spec.property("agreement", Consensus.agreement())));
+
+        assertThat(run.n()).isEqualTo(34);
+    }
+
+    @Test
+    void a_group_too_large_for_guided_runs_is_still_split() {
+        Schedule run = refuting(Protocol.of(Seventeen::new, spec -> {
+            spec.constrain("n >= 70", p -> p.n() >= 70);
+            spec.property("agreement", Consensus.agreement());
+        }));
+
+        assertThat(run.n()).isEqualTo(70);
     }
 
     @Test
