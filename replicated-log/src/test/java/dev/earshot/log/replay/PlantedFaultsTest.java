@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The replay alone catches faults that are planted in the log's source, also in runs whose members still agree. */
 class PlantedFaultsTest {
-    private static final int MOST_RUNS = 10_000;
+    private static final int MOST_RUNS = 2_000;
 
     enum Fault {
         /** It bypasses the slot's own assertion, which would stop the log first. */

@@ -14,6 +14,7 @@ enum Fault {
     PARTIAL_PARTITION,
     CRASH,
     CRASH_OF_ALL,
+    /** A member crashes after a few more frames, in half of the cases while its disk stalls. */
     CRASH_AFTER_SEND,
     SHUTDOWN,
     /** A member closes one log, and goes on for a while. */

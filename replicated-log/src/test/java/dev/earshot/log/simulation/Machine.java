@@ -128,7 +128,7 @@ final class Machine {
         } else {
             world.trace(name, () -> "crashes");
             world.count(Event.CRASH);
-            volume.failAfter(failing ? 0 : world.random.nextInt(5));
+            volume.failAfter(failing || world.time.now() < stalledUntil ? 0 : world.random.nextInt(5));
             ending.die(cutOff);
         }
         mendDisk();

@@ -162,7 +162,9 @@ final class Nemesis {
             case CRASH -> crash(target);
             case CRASH_OF_ALL -> crashAll();
             case CRASH_AFTER_SEND -> {
-                if (member != null && world.scenario.durable()) {
+                if (member != null && world.scenario.durable() && isStalling(target, duration)) {
+                    crashInStall(target, member);
+                } else if (member != null && world.scenario.durable()) {
                     member.crashAfterSends(world.random.nextInt(1, 6));
                     Member second = target().member();
                     if (second != null && world.oneIn(2)) {
@@ -231,6 +233,53 @@ final class Nemesis {
         if (world.scenario.durable() || canSpareDiskOf(machine)) {
             machine.crash();
             machine.startLater();
+        }
+    }
+
+    /**
+     * A member whose disk stalls reaches only one other, and crashes after a send. That one then falls silent, so the
+     * rest go on without what it has heard. Whatever was sent must not rest on the writes that the crash loses.
+     */
+    private void crashInStall(Machine machine, Member member) {
+        Machine witness = world.anotherThan(machine);
+        for (Machine other : world.machines) {
+            if (!other.equals(machine) && !other.equals(witness)) {
+                world.links.cut(machine, other);
+            }
+        }
+        long answered = 6 * world.scenario.latency() + 2 * world.scenario.syncTime();
+        long sent = answered + Scenario.TIMEOUT / 50;
+        long crashed = sent + Scenario.TIMEOUT / 4;
+        Runnable silence = () -> world.machines.stream()
+                .filter(other -> !other.equals(witness))
+                .forEach(other -> world.links.cut(witness, other));
+        machine.stallDisk(crashed);
+        Ledger ledger = world.anyOf(world.ledgers);
+        workload.write(member, ledger, ok -> {});
+        beforeHealing(answered, () -> {
+            silence.run();
+            // an announcement may wait for the next proposal
+            workload.write(machine.member(), ledger, ok -> {});
+        });
+        beforeHealing(sent, () -> member.crashAfterSends(1));
+        beforeHealing(crashed, () -> {
+            world.links.mend();
+            silence.run();
+            machine.start();
+        });
+        beforeHealing(crashed + 3 * Scenario.TIMEOUT, world.links::mend);
+    }
+
+    /** Half of these crashes, and all those of a leader while there is time left for another to take over. */
+    private boolean isStalling(Machine machine, long duration) {
+        return duration % 2 == 0
+                || (end - world.time.now() > 2 * Scenario.TIMEOUT
+                        && machine.equals(world.operators.get(0).leader()));
+    }
+
+    private void beforeHealing(long delay, Runnable fault) {
+        if (world.time.now() + delay < end) {
+            world.time.after(delay, fault);
         }
     }
 
