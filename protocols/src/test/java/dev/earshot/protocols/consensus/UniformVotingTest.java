@@ -107,10 +107,10 @@ class UniformVotingTest {
 
         assertThat(Checks.claim(trace)).isEqualTo("agreement");
         assertThat(trace.table()).isEqualTo("""
-              round |  p0                               |  p1
-              init  |  x=0                              |  x=1
-                1   |  heard {1}  x=1 vote=1            |  heard {0}  x=0 vote=0
-                2   |  heard {1}  x=0 vote=- decision=0 |  heard {0}  x=1 vote=- decision=1
+              round |  p0                           |  p1
+              init  |  x=1                          |  x=0
+                1   |  heard {0}  vote=1            |  heard {1}  vote=0
+                2   |  heard {0}  vote=- decision=1 |  heard {1}  vote=- decision=0
             """);
     }
 

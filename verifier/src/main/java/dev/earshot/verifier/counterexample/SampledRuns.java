@@ -17,6 +17,7 @@ import dev.earshot.specs.sampling.Shrinker;
 import dev.earshot.verifier.explore.question.NeverReached;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -146,6 +147,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private final long[] credit = new long[LARGEST_LEAST + 1];
 
     private final IntSummaryStatistics sampled = new IntSummaryStatistics();
+    private final BitSet groupsSplit = new BitSet();
     private int longest;
 
     private SampledRuns(Protocol<P> protocol, Set<String> claims, Stage stage, Aim aim, BooleanSupplier cancelled) {
@@ -190,11 +192,20 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
                 ? "no random run could be made"
                 : String.format(
                         Locale.ROOT,
-                        "no run was found among %,d random runs with n=%d..%d, of up to %d rounds",
+                        "no run was found among %,d random runs with n=%s, of up to %d rounds",
                         sampled.getCount(),
-                        sampled.getMin(),
-                        sampled.getMax(),
+                        sampledSizes(),
                         longest);
+    }
+
+    /** The far groups are named apart, since those before them were left out. */
+    private String sampledSizes() {
+        int near = groupsSplit.previousSetBit(FAR - 2);
+        int far = groupsSplit.nextSetBit(FAR - 1);
+        return near > 0 && near <= LARGEST && far > 0
+                ? sampled.getMin() + ".." + near + " and " + (far < sampled.getMax() ? far + ".." : "")
+                        + sampled.getMax()
+                : sampled.getMin() + ".." + sampled.getMax();
     }
 
     /** Lies are listed for each group, which takes long in large ones. */
@@ -315,6 +326,7 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
                     .seed(random.nextLong())
                     .sampleFrom(first);
             IntStream.range(0, sample.runs()).forEach(run -> sampled.accept(n));
+            groupsSplit.set(n);
             longest = Math.max(longest, rounds);
             sample.failure().ifPresent(trace -> {
                 String claim = trace.violation().orElseThrow().claim();

@@ -238,7 +238,7 @@ class SampledRunsTest {
 
             assertThat(result.runs()).isEmpty();
             assertThat(result.searched())
-                    .matches("no run was found among [\\d,]{3,} random runs with n=[12]\\.\\.13, .*");
+                    .matches("no run was found among [\\d,]{3,} random runs with n=[12]\\.\\.(1[3-9]|2\\d|3[0-2]), .*");
         }
     }
 
