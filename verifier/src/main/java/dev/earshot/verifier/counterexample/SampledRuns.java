@@ -3,6 +3,7 @@ package dev.earshot.verifier.counterexample;
 import dev.earshot.specs.ProcessHost.RoundOrder;
 import dev.earshot.specs.ProtocolException;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.api.Internal;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.specs.lockstep.Schedule;
@@ -10,11 +11,15 @@ import dev.earshot.specs.lockstep.StepException;
 import dev.earshot.specs.lockstep.Trace;
 import dev.earshot.specs.lockstep.Violation;
 import dev.earshot.specs.sampling.GuidedRuns;
+import dev.earshot.specs.sampling.Sample;
+import dev.earshot.specs.sampling.Sampler;
 import dev.earshot.specs.sampling.Shrinker;
 import dev.earshot.verifier.explore.question.NeverReached;
 import dev.earshot.verifier.obligation.Obligations;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IntSummaryStatistics;
@@ -27,6 +32,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -63,22 +69,35 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     /** The rounds of the occasional long run. */
     private static final int LONGEST = 300;
 
+    /** This group and the one before it are split into halves too. */
+    private static final int FAR = 64;
+    /** How often parameters are drawn for the halves of a usual group. */
+    private static final int DRAWS = 6;
+
     private static final int VALUES = 2;
     private static final long SHRINKING = 60_000;
 
     /**
-     * How hard to look. The stages have different seeds.
+     * How hard to look.
      *
      * @hidden
      */
     public enum Stage {
-        BRIEF(12_000_000),
-        THOROUGH(100_000_000);
+        BRIEF(12_000_000, 500_000, 0),
+        THOROUGH(100_000_000, 8_000_000, 1),
+        /** For code that nothing else searches. */
+        ONLY(12_000_000, 8_000_000, 0);
 
         private final long effort;
+        /** The further effort for partitions. */
+        private final long partitions;
 
-        Stage(long effort) {
+        private final long seed;
+
+        Stage(long effort, long partitions, long seed) {
             this.effort = effort;
+            this.partitions = partitions;
+            this.seed = seed;
         }
 
         /** Its budget. */
@@ -128,13 +147,14 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     private final long[] credit = new long[LARGEST_LEAST + 1];
 
     private final IntSummaryStatistics sampled = new IntSummaryStatistics();
+    private final BitSet groupsSplit = new BitSet();
     private int longest;
 
     private SampledRuns(Protocol<P> protocol, Set<String> claims, Stage stage, Aim aim, BooleanSupplier cancelled) {
         this.stage = stage;
         this.aim = aim;
         this.cancelled = cancelled;
-        this.random = new SplittableRandom(stage.ordinal());
+        this.random = new SplittableRandom(stage.seed);
         this.parameters = new ParameterEdges<>(protocol, random);
         claims.forEach(claim -> this.claims.add(claim.equals(Obligations.DEFINEDNESS) ? Violation.DEFINEDNESS : claim));
     }
@@ -157,7 +177,9 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
 
     private Result result(Protocol<P> protocol) {
         if (!claims.isEmpty() && protocol.inputs().isKnown()) {
-            passes(sizes(protocol.isAltered()));
+            List<Integer> sizes = sizes(protocol.isAltered());
+            passes(sizes);
+            partitions(protocol, sizes);
         }
         Map<String, Trace> runs = new LinkedHashMap<>();
         found.forEach((claim, trace) ->
@@ -170,11 +192,20 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
                 ? "no random run could be made"
                 : String.format(
                         Locale.ROOT,
-                        "no run was found among %,d random runs with n=%d..%d, of up to %d rounds",
+                        "no run was found among %,d random runs with n=%s, of up to %d rounds",
                         sampled.getCount(),
-                        sampled.getMin(),
-                        sampled.getMax(),
+                        sampledSizes(),
                         longest);
+    }
+
+    /** The far groups are named apart, since those before them were left out. */
+    private String sampledSizes() {
+        int near = groupsSplit.previousSetBit(FAR - 2);
+        int far = groupsSplit.nextSetBit(FAR - 1);
+        return near > 0 && near <= LARGEST && far > 0
+                ? sampled.getMin() + ".." + near + " and " + (far < sampled.getMax() ? far + ".." : "")
+                        + sampled.getMax()
+                : sampled.getMin() + ".." + sampled.getMax();
     }
 
     /** Lies are listed for each group, which takes long in large ones. */
@@ -218,6 +249,96 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
             }
             end = broken() > broken ? pass + 1 + FURTHER_PASSES : end;
         }
+    }
+
+    /**
+     * Splits each group into halves, the smallest first, and spends what is left on other partitions. Every size up to
+     * {@link #LARGEST} is tried, so a threshold in that range is met from both sides, whatever code computes it. A
+     * quorum that stops growing shows in all larger groups, of which an odd and an even one are tried.
+     */
+    private void partitions(Protocol<P> protocol, List<Integer> usual) {
+        Set<String> safety = new HashSet<>(Set.of(Violation.DEFINEDNESS));
+        protocol.spec().claims().stream()
+                .filter(claim -> claim.kind() != Claim.Kind.REACHABLE)
+                .forEach(claim -> safety.add(claim.name()));
+        long left = stage.partitions;
+        for (int n = Math.max(2, aim.fewest()); n <= Math.min(aim.most(), LARGEST_LEAST) && left > 0; n++) {
+            boolean isFurther = !protocol.isAltered() && (n <= LARGEST || n == FAR - 1 || n == FAR);
+            left -= usual.contains(n) || isFurther ? halved(n, safety) : 0;
+        }
+        // a run is easier to read in the smallest group that has one
+        boolean isFar = found.values().stream().anyMatch(run -> run.schedule().n() >= FAR - 1);
+        for (int n = Math.max(LARGEST + 1, aim.fewest()); isFar && n < FAR - 1; n++) {
+            halved(n, safety);
+        }
+        List<Integer> small =
+                usual.stream().filter(n -> n > 1).limit(LARGEST_USUAL - 1).toList();
+        long[] spent = new long[LARGEST_LEAST + 1];
+        while (left > 0 && !small.isEmpty()) {
+            int n = Collections.min(small, Comparator.comparingLong(size -> spent[size]));
+            long effort = partitioned(parameters.corner(n), n, safety, 1, 2 * (Math.min(n, LARGEST_USUAL) - 1));
+            spent[n] += effort;
+            left -= effort;
+        }
+    }
+
+    /** Splits a group into halves, a usual one with several values of the parameters, and gives the effort. */
+    private long halved(int n, Set<String> safety) {
+        if (open(n).stream().noneMatch(safety::contains) || cancelled.getAsBoolean() || !parameters.allows(n)) {
+            return 0;
+        }
+        long effort = 0;
+        Set<Map<String, Integer>> tried = new HashSet<>();
+        for (int draw = 0; draw < (n <= LARGEST_USUAL ? DRAWS : 1); draw++) {
+            Protocol<P> instance = parameters.corner(n);
+            // a run ends at its first false claim, and may break others later
+            for (boolean again = tried.add(instance.parameters()); again; ) {
+                int open = open(n).size();
+                effort += partitioned(instance, n, safety, 0, 1);
+                again = open(n).size() < open;
+            }
+        }
+        return effort;
+    }
+
+    /** Makes these runs of a sample of partitions, and gives their effort. */
+    private long partitioned(Protocol<P> instance, int n, Set<String> safety, int first, int count) {
+        Set<String> wanted = open(n);
+        wanted.retainAll(safety);
+        long perRound = n * (n + 8L) * (4 + wanted.size());
+        if (wanted.isEmpty() || cancelled.getAsBoolean()) {
+            return stage.partitions;
+        }
+        Set<String> others = new HashSet<>();
+        instance.spec().claims().forEach(claim -> others.add(claim.name()));
+        instance.spec().terminations().forEach(phases -> others.add(phases.name()));
+        others.removeAll(wanted);
+        int rounds = Math.min(
+                aim.longest(),
+                Math.max(PHASES, (first == 0 ? 4 : 2) * instance.rounds().size()));
+        try {
+            Protocol<P> watched =
+                    instance.withClaims(spec -> spec.include(instance.spec(), name -> !others.contains(name)));
+            Sample sample = Sampler.of(watched, n)
+                    .partitionEvery(1)
+                    .rounds(rounds)
+                    .runs(count)
+                    .seed(random.nextLong())
+                    .sampleFrom(first);
+            IntStream.range(0, sample.runs()).forEach(run -> sampled.accept(n));
+            groupsSplit.set(n);
+            longest = Math.max(longest, rounds);
+            sample.failure().ifPresent(trace -> {
+                String claim = trace.violation().orElseThrow().claim();
+                if (wanted.contains(claim)) {
+                    executed(instance, new GuidedRuns.Hit(claim, claim, trace.schedule()))
+                            .ifPresent(run -> found.put(claim, run));
+                }
+            });
+        } catch (ProtocolException | IllegalArgumentException e) {
+            // as in a guided run: code that throws has an obligation of its own, and some groups have no inputs
+        }
+        return perRound * Math.max(1, rounds) * count;
     }
 
     private long broken() {
@@ -265,6 +386,10 @@ public final class SampledRuns<P extends RoundProcess<?, ?>> {
     }
 
     private Optional<GuidedRuns<P>> guided(Protocol<P> instance, int n) {
+        if (n > GuidedRuns.LARGEST_N) {
+            // such a group has partitions only
+            return Optional.empty();
+        }
         try {
             return Optional.of(new GuidedRuns<>(instance, n, instance.spec().assumptions(), VALUES, random.nextLong()));
         } catch (ProtocolException e) {
