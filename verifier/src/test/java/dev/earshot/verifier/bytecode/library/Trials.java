@@ -8,6 +8,7 @@ import dev.earshot.verifier.bytecode.Reader;
 import dev.earshot.verifier.bytecode.Reading;
 import dev.earshot.verifier.bytecode.classes.Refusal;
 import dev.earshot.verifier.transition.TransitionSystem;
+import dev.earshot.verifier.validation.RunCase;
 import dev.earshot.verifier.validation.Validator;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,6 +74,7 @@ final class Trials {
     private static Optional<String> fault(Protocol<?> protocol, TransitionSystem system, Reading reading) {
         try {
             new Validator<>(protocol, system, reading.constants(), SEED).runRandom(CASES);
+            new RunCase<>(protocol, system, reading.constants()).drawn(3, 6, SEED, 1_000_000);
             if (system.print().contains("the value is a Comparable")) {
                 return Optional.empty();
             }
