@@ -1,6 +1,8 @@
 package dev.earshot.verifier.pipeline;
 
+import dev.earshot.specs.Consensus;
 import dev.earshot.specs.RoundProcess;
+import dev.earshot.specs.Spec.Claim;
 import dev.earshot.specs.account.Wording;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Accounting;
@@ -174,6 +176,7 @@ final class Job<P extends RoundProcess<?, ?>> {
         stoppedByClock(stopped).ifPresent(notes::add);
         List<ClaimReport> decided =
                 doubt(opinion).map(why -> unproved(verdicts.claims(), why)).orElse(verdicts.claims());
+        revocable(decided).ifPresent(notes::add);
         List<Liveness> liveness =
                 isPart ? List.of() : new LivenessTasks(stated, verdicts.lemmas(), rules).of(decided, className);
         return new Report(
@@ -247,6 +250,19 @@ final class Job<P extends RoundProcess<?, ?>> {
                         ? new ClaimReport(it.name(), it.kind(), it.where(), unknown, it.scope(), it.obligations())
                         : it)
                 .toList();
+    }
+
+    /** A note if agreement is proved of outputs that may change; engines put out the first. */
+    private Optional<String> revocable(List<ClaimReport> decided) {
+        Class<?> agreement = Consensus.agreement().getClass();
+        return protocol.spec().claims().stream()
+                .filter(claim -> claim instanceof Claim.OfState<P> state && agreement.isInstance(state.claim()))
+                .filter(claim -> !isPart && !protocol.spec().agreesOnOutput())
+                .filter(claim -> decided.stream()
+                        .anyMatch(it -> it.name().equals(claim.name()) && it.verdict() instanceof Verdict.Proved))
+                .findFirst()
+                .map(claim -> "\"" + claim.name() + "\" compares the outputs of one round, so results can still differ"
+                        + " if an output changes; claim Consensus.irrevocability() as well");
     }
 
     /** A note on how many claims were left out, if any. */
