@@ -13,11 +13,13 @@ final class StateSource {
     public final class NAME extends DecidingProcess<Integer, Boolean> {
         static final class Item { int value; }
         record Box(List<Integer> content) {}
+        record Guarded(List<Integer> content) { Guarded { content = new ArrayList<>(content); } }
         List<Integer> a = new ArrayList<>(List.of(1, 2)), b = List.of(3);
         Integer[] array = {0, 1};
         Set<Integer> s = new HashSet<>(), t = Set.of();
         Map<Integer, Integer> m = new TreeMap<>(), k = Map.of();
         Box box = new Box(List.of()); Item item = new Item(); List<Item> items = new ArrayList<>();
+        Guarded guarded = new Guarded(List.of());
         Integer none; int x; boolean c, d;
         protected void init(Integer input) { x = input > 0 ? 1 : 0; START }
         protected List<Round<?>> rounds() { return List.of(new One(), new Two()); }
@@ -44,6 +46,7 @@ final class StateSource {
                             "b = LIST;",
                             "b = LIST;",
                             "box = new Box(LIST);",
+                            "guarded = new Guarded(a); a = guarded.content();",
                             "t = KEYS;",
                             "k = TABLE;",
                             "items.add(item);",
@@ -101,6 +104,7 @@ final class StateSource {
                             "b.size() > 2",
                             "b.contains(none)",
                             "box.content().contains(x)",
+                            "guarded.content().equals(a)",
                             "t.contains(x)",
                             "t.contains(x) && t.contains(none)",
                             "k.containsKey(x)",

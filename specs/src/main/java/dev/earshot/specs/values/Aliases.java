@@ -22,7 +22,7 @@ public final class Aliases {
 
     private Aliases() {}
 
-    /** Pairs of a place and the first place that holds the same mutable object, ascending; empty if there is none. */
+    /** Pairs of a place and the first place that holds the same object with a mutable part, ascending; empty if there is none. */
     public static List<Integer> pattern(@Nullable Object[] state) {
         List<Object> places = places(state);
         if (places.size() < 2) {
@@ -31,8 +31,8 @@ public final class Aliases {
         Map<Object, Integer> firsts = new IdentityHashMap<>(places.size());
         List<Integer> pattern = new ArrayList<>();
         for (int place = 0; place < places.size(); place++) {
-            Integer first = Parts.canChange(places.get(place)) ? firsts.putIfAbsent(places.get(place), place) : null;
-            if (first != null) {
+            Integer first = firsts.putIfAbsent(places.get(place), place);
+            if (first != null && Parts.any(places.get(place), part -> part != null && Parts.canChange(part))) {
                 Collections.addAll(pattern, place, first);
             }
         }
@@ -68,8 +68,9 @@ public final class Aliases {
         }
         Copier copier = Copier.ofState(null).identifying(same);
         @Nullable Object[] state = new Object[fields.length];
-        for (int f = 0; f < state.length; f++) {
-            state[f] = copier.copy(fields[f], 0);
+        Arrays.setAll(state, f -> copier.copy(fields[f], 0));
+        if (copier.beginsAgain()) {
+            Arrays.setAll(state, f -> copier.copy(fields[f], 0));
         }
         return state;
     }

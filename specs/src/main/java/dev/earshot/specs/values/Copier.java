@@ -37,6 +37,9 @@ public final class Copier {
     private final boolean keepsAliases;
     private final List<Object> mutable = new ArrayList<>();
     private Map<Object, Object> same = Map.of();
+    /** The records whose constructors have replaced a mutable part, and those parts, with their copies. */
+    private Map<Object, Object> rebuilt = Map.of();
+
     private int objects;
 
     private Copier(@Nullable Object process, boolean keepsAliases) {
@@ -57,6 +60,32 @@ public final class Copier {
     Copier identifying(IdentityHashMap<Object, Object> objects) {
         same = objects;
         return this;
+    }
+
+    /**
+     * Prepares a second pass over a state, if one is needed. A record's constructor may copy its parts, and all other
+     * places that hold such a part must then get that copy.
+     */
+    boolean beginsAgain() {
+        if (rebuilt.isEmpty()) {
+            return false;
+        }
+        copies.clear();
+        copies.putAll(rebuilt);
+        mutable.clear();
+        return true;
+    }
+
+    private void noteRebuilt(Object record, Object copy, @Nullable Object[] given) {
+        @Nullable Object[] held = Parts.of(copy);
+        for (int i = 0; i < held.length; i++) {
+            if (held[i] != given[i] && held[i] != null && Parts.canChange(held[i])) {
+                Object part = Parts.of(record)[i];
+                rebuilt = rebuilt.isEmpty() ? new IdentityHashMap<>() : rebuilt;
+                rebuilt.put(record, copy);
+                rebuilt.put(same.isEmpty() ? part : same.getOrDefault(part, part), held[i]);
+            }
+        }
     }
 
     /** The mutable objects that it has copied so far, without wrappers whose backing is known. */
@@ -182,7 +211,9 @@ public final class Copier {
             return value;
         }
         Object copy = value instanceof Record ? record(type, parts) : Parts.like(value, parts);
-        if (Kind.of(type) == Kind.OBJECT) {
+        if (value instanceof Record && keepsAliases) {
+            noteRebuilt(value, copy, parts);
+        } else if (Kind.of(type) == Kind.OBJECT) {
             ObjectClass.of(type).link(copy, value, process);
         } else if (Container.isOne(copy) && Container.parts(copy) != parts.length) {
             throw Uncopyable.refusal("a set or a map with two equal keys; do not change an object while it is a key");

@@ -123,6 +123,11 @@ public final class Ownership implements ProcessHost.Boundary {
 
     private @Nullable Object[] copies(@Nullable Object[] values, @Nullable Object process) {
         Copier copier = Copier.ofState(process);
+        @Nullable Object[] copies = copiesBy(copier, values);
+        return copier.beginsAgain() ? copiesBy(copier, values) : copies;
+    }
+
+    private @Nullable Object[] copiesBy(Copier copier, @Nullable Object[] values) {
         @Nullable Object[] copies = new Object[fields.size()];
         for (int f = 0; f < copies.length; f++) {
             try {
@@ -147,8 +152,13 @@ public final class Ownership implements ProcessHost.Boundary {
 
     @Override
     public void settle(Object process) {
-        @Nullable Object[] values = held(process);
         Copier copier = Copier.ofState(process);
+        @Nullable Object[] values = settled(process, copier);
+        set(process, copier.beginsAgain() ? settled(process, copier) : values);
+    }
+
+    private @Nullable Object[] settled(Object process, Copier copier) {
+        @Nullable Object[] values = held(process);
         List<Object> met = copier.mutable();
         int[] ends = new int[values.length];
         for (int f = 0; f < values.length; f++) {
@@ -165,11 +175,11 @@ public final class Ownership implements ProcessHost.Boundary {
             }
         }
         for (int i = 0; i < met.size(); i++) {
-            if (Views.isOne(met.get(i))) {
+            if (Container.isView(met.get(i))) {
                 refuseView(i, met, ends);
             }
         }
-        set(process, values);
+        return values;
     }
 
     /**
@@ -179,7 +189,7 @@ public final class Ownership implements ProcessHost.Boundary {
      */
     private void refuseView(int view, List<Object> met, int[] ends) {
         for (int i = 0; i < met.size(); i++) {
-            if (!Views.isOne(met.get(i)) && Views.shows(met.get(view), met.get(i))) {
+            if (!Container.isView(met.get(i)) && Views.shows(met.get(view), met.get(i))) {
                 throw holds(
                         fieldOf(view, ends),
                         "a view of field " + fields.get(fieldOf(i, ends)).getName()

@@ -2,13 +2,10 @@ package dev.earshot.specs.values;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.ConcurrentModificationException;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,35 +20,32 @@ final class Views {
 
     private Views() {}
 
-    /** Whether it shows another object, and its copy does not. */
-    static boolean isOne(Object value) {
-        return Container.isView(value) || (Container.isWrapper(value) && Copier.backing(value) == null);
-    }
-
     /** Whether the view shows the object, which is no view. If so, the view may be invalid afterwards. */
     static boolean shows(Object view, Object other) {
+        if (refersTo(view, other)) {
+            return true;
+        }
         if (other instanceof Map<?, ?> map) {
             return isOfMap(view, map);
-        }
-        if (other instanceof EnumSet<?> set) {
-            return view instanceof Collection<?> shown && Container.isWrapper(view) && isOfEnumSet(shown, set);
         }
         if (other instanceof Object[] array) {
             return view.getClass() == RANGE_OF_ARRAY && isOfArray((List<?>) view, array);
         }
         return view instanceof List<?> range
                 && other instanceof List<?> list
-                && !Container.isWrapper(view)
+                && !Container.isWrapper(list)
                 && isOfList(range, list);
     }
 
-    /** A map keeps its views, and a range of a sorted one shows it to serialisation. */
+    /** A range of a sorted map and a synchronised collection show what is behind them to serialisation. */
+    private static boolean refersTo(Object view, Object other) {
+        List<Object> parts = new ArrayList<>();
+        Internals.visit(view, part -> parts.add(part) && parts.size() == 1);
+        return parts.stream().anyMatch(part -> part == other);
+    }
+
+    /** A map keeps its views. */
     private static boolean isOfMap(Object view, Map<?, ?> map) {
-        if (view instanceof SortedMap<?, ?> && map instanceof NavigableMap<?, ?>) {
-            List<Object> parts = new ArrayList<>();
-            Internals.visit(view, part -> parts.add(part) && part == view);
-            return parts.stream().anyMatch(part -> part == map);
-        }
         return view == map.keySet()
                 || view == map.values()
                 || view == map.entrySet()
@@ -77,17 +71,6 @@ final class Views {
         Arrays.fill(array, null);
         boolean notices = !before.equals(range);
         System.arraycopy(held, 0, array, 0, held.length);
-        return notices;
-    }
-
-    private static <E extends Enum<E>> boolean isOfEnumSet(Collection<?> view, EnumSet<E> set) {
-        List<?> before = new ArrayList<>(view);
-        EnumSet<E> held = set.clone();
-        set.clear();
-        set.addAll(EnumSet.complementOf(held));
-        boolean notices = !before.equals(new ArrayList<>(view));
-        set.clear();
-        set.addAll(held);
         return notices;
     }
 }
