@@ -98,10 +98,6 @@ public record Report(
                         + String.join("; ", missed.subList(0, Math.min(TOLD, missed.size())))
                         + (missed.size() > TOLD ? "; …" : ""));
             }
-            if (nowhere > 0) {
-                notes.add(nowhere + " of " + ways + " branch outcomes were not covered by translation validation,"
-                        + " and no state of up to 3 processes with small integers takes them");
-            }
             return notes;
         }
     }

@@ -193,6 +193,7 @@ final class Job<P extends RoundProcess<?, ?>> {
                         reading.notes(),
                         RoutineInvariants.notes(system),
                         ReportNotes.onSelfChecks(compared.notes()),
+                        ReportNotes.onSelfChecks(beyondSmallGroups(compared.validation())),
                         verdicts.notes(),
                         notes)),
                 compared.validation(),
@@ -250,6 +251,13 @@ final class Job<P extends RoundProcess<?, ?>> {
                         ? new ClaimReport(it.name(), it.kind(), it.where(), unknown, it.scope(), it.obligations())
                         : it)
                 .toList();
+    }
+
+    private static List<String> beyondSmallGroups(Report.Validation validation) {
+        return validation.nowhere() == 0
+                ? List.of()
+                : List.of(validation.nowhere() + " of " + validation.ways() + " branch outcomes were not covered by"
+                        + " translation validation, and no state of up to 3 processes with small integers takes them");
     }
 
     /** A note if agreement is proved of outputs that may change; engines put out the first. */

@@ -152,7 +152,10 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
                 .filter(claim -> claim.verdict() instanceof Verdict.Proved)
                 .map(ClaimReport::name)
                 .toList();
-        if (proved.isEmpty() || context.scheduler.isCancelled()) {
+        // only what is enforced can be proved of code that may throw
+        boolean mayThrow = claims.stream()
+                .anyMatch(claim -> claim.name().equals(Obligations.DEFINEDNESS) && !proved.contains(claim.name()));
+        if (proved.isEmpty() || mayThrow || context.scheduler.isCancelled()) {
             return Optional.empty();
         }
         return early.or(() -> Optional.of(new CrossChecks<>(context, Proved.of(proved))));
@@ -163,8 +166,7 @@ final class SideTasks<P extends RoundProcess<?, ?>> {
         boolean hasKeys = context.system.functions().stream()
                 .anyMatch(it -> it.parameters().size() > 1 && it.parameters().contains(Sort.INT));
         long count = decided.keySet().stream()
-                .filter(it ->
-                        hasKeys && context.prover.narrows(it.alternatives().get(0)))
+                .filter(it -> hasKeys && it.alternatives().stream().limit(1).anyMatch(context.prover::narrows))
                 .count();
         return count == 0
                 ? List.of()

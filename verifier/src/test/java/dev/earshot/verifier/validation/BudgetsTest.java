@@ -7,6 +7,7 @@ import dev.earshot.specs.DecidingProcess;
 import dev.earshot.specs.Mailbox;
 import dev.earshot.specs.Outbox;
 import dev.earshot.specs.Round;
+import dev.earshot.specs.RoundProcess;
 import dev.earshot.specs.StateClaim;
 import dev.earshot.specs.lockstep.Protocol;
 import dev.earshot.verifier.Report;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,6 +153,41 @@ class BudgetsTest {
         assertThat(keys.notes()).anyMatch(note -> note.startsWith("the bounded check tried at most four integers"));
         assertThat(keys.notes())
                 .anyMatch(note -> note.contains("in part or not at all, since they would cost too much"));
+    }
+
+    static final class Describing extends RoundProcess<Integer, String> {
+        final List<Integer> log = new ArrayList<>();
+
+        @Override
+        protected void init(Integer input) {}
+
+        @Override
+        protected Optional<String> output() {
+            return Optional.of("has " + log.contains(1));
+        }
+
+        @Override
+        protected List<Round<?>> rounds() {
+            return List.of(new Idle());
+        }
+
+        final class Idle extends Round<Integer> {
+            @Override
+            public void send(Outbox<Integer> out) {}
+
+            @Override
+            public void update(Mailbox<Integer> in) {}
+        }
+    }
+
+    @Tag("medium")
+    @Test
+    void an_output_that_is_not_read_has_no_bounded_check_to_tell_of() {
+        Report report = ToyBudget.verifier()
+                .verify(Protocol.of(
+                        Describing::new, spec -> spec.invariant("it", g -> g.forAll(p -> p.log.isEmpty()))));
+
+        assertThat(report.notes()).noneMatch(note -> note.startsWith("the bounded check"));
     }
 
     @Test
