@@ -27,6 +27,7 @@ import dev.earshot.specs.loading.UnusedSpecifications;
 import dev.earshot.specs.parts.Inherited;
 import dev.earshot.specs.parts.Part;
 import dev.earshot.specs.parts.Side;
+import dev.earshot.specs.types.Place;
 import dev.earshot.specs.types.Scope;
 import dev.earshot.specs.types.ValueOrder;
 import dev.earshot.specs.types.ValueType;
@@ -743,6 +744,15 @@ public final class Protocol<P extends RoundProcess<?, ?>> {
             return IntStream.range(0, protocol.rounds.size())
                     .mapToObj(i -> protocol.whole.running(i).scope(scope).message(protocol.rounds.get(i)))
                     .toList();
+        }
+
+        /** Whether a field, a message or a result can hold a value of this class, which is then written as bytes. */
+        public static boolean writes(Protocol<?> protocol, Class<?> type) {
+            Scope scope = Scope.of(protocol.type());
+            return Stream.of(fields(protocol, scope), messages(protocol, scope), List.of(scope.output()))
+                    .flatMap(List::stream)
+                    .anyMatch(whole ->
+                            Place.of(whole).firstNamed(it -> it.raw() == type).isPresent());
         }
 
         /** Whether an input, an output or a message is mutable. */

@@ -82,7 +82,6 @@ final class Constructors {
     }
 
     private void guess(String name, Layout.Product product, List<Var> at, Term guard) {
-
         try {
             Site site = machine.files.canonical(product.type()).start();
             Term formula = Terms.forAll(at, Terms.implies(guard, isFixedPoint(product, at, site)));

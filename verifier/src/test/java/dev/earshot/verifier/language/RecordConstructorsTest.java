@@ -142,9 +142,12 @@ class RecordConstructorsTest {
 
     @Test
     void nothing_rests_on_a_constructor_that_changes_its_own_results() {
-        Verdicts.areAsNamed(
-                Protocol.of(Negating::new, spec -> spec.property("false: never set", g -> g.none(p -> p.flag.value()))),
-                2);
+        Protocol<?> negating =
+                Protocol.of(Negating::new, spec -> spec.property("never set", g -> g.none(p -> p.flag.value())));
+
+        Verdicts.refutation(negating, "never set");
+        // no journal could restore such a record
+        assertThat(verified(negating).claims()).noneMatch(claim -> claim.verdict() instanceof Verdict.Proved);
     }
 
     @Test

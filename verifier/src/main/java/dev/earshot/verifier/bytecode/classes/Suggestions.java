@@ -33,6 +33,7 @@ public final class Suggestions {
             java.util.OptionalDouble[.].*: floating-point arithmetic; use OptionalInt or OptionalLong
             java.util.Objects[.].*: not supported; compare the values themselves, with equals or compareTo
             java.util.Iterator[.].*: not supported; use for (M m : in), or removeIf
+            java.util.(Arrays.ArrayList|Collections.Unmodifiable).*: a constant that is a view, whose content could change; declare it with List.of, Set.of, Map.of or copyOf
             java.util.Stack[.].*: not supported; use an ArrayDeque
             java.util[.].*: not supported; use a loop over a List, Set, Map or array, or use a new ArrayList, HashSet or HashMap, and fill it in init or update
             """;

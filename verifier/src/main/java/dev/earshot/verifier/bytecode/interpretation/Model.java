@@ -54,10 +54,9 @@ public final class Model {
     private final Map<Object, Unreadable> refused = new LinkedHashMap<>();
     private final Optional<Layout> input;
     final Layouts layouts;
+    final Protocol<?> protocol;
     private final Ranges ranges;
     private final RoundOrder order;
-    private final List<Class<?>> rounds;
-    private final boolean altered;
     /** The process that is being read, for objects that lead to the sample. */
     private Val self;
 
@@ -66,9 +65,8 @@ public final class Model {
     /** @param isLate whether altered messages stand for late ones */
     public Model(Protocol<?> protocol, RoundProcess<?, ?> sample, boolean isLate) {
         this.sample = sample;
+        this.protocol = protocol;
         this.order = RoundOrder.of(protocol.rounds());
-        this.rounds = List.copyOf(protocol.rounds());
-        this.altered = protocol.isAltered();
         this.layouts = new Layouts(protocol, isLate);
         this.whole = Inside.whole(protocol);
         whole.all().forEach(part -> samples.put(part.in(sample), part));
@@ -235,7 +233,7 @@ public final class Model {
 
     /** Whether messages may be altered on their way. */
     public boolean isAltered() {
-        return altered;
+        return protocol.isAltered();
     }
 
     /**
@@ -244,7 +242,8 @@ public final class Model {
      * @param kind the place of the round in the phase
      */
     public Layout arriving(int kind) {
-        Layout layout = layouts.ofMessages(whole.running(kind), rounds.get(kind));
+        Layout layout =
+                layouts.ofMessages(whole.running(kind), protocol.rounds().get(kind));
         ranges.tell(layout);
         return layout;
     }

@@ -1,5 +1,6 @@
 package dev.earshot.verifier.bytecode.interpretation;
 
+import dev.earshot.specs.lockstep.Protocol.Inside;
 import dev.earshot.verifier.bytecode.classes.Unreadable;
 import dev.earshot.verifier.bytecode.values.Datums;
 import dev.earshot.verifier.bytecode.values.Path;
@@ -16,14 +17,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.objectweb.asm.tree.MethodInsnNode;
 
-/** Engines copy a record with mutable parts by its canonical constructor, which must accept its own result unchanged. */
+/** Engines copy a record with mutable parts, and read any from bytes, by its canonical constructor, which must accept its own result unchanged. */
 @NullMarked
 final class RecordCopies {
     private RecordCopies() {}
 
     /** Adds that obligation for the record that this call of a constructor has made. */
     static void require(Call call, Datum.Product made) {
-        if (Datums.all(made).noneMatch(it -> it instanceof Datum.Keyed || Casts.isHelper(new Val.Data(it)))) {
+        if ((call.machine().model == null || !Inside.writes(call.machine().model.protocol, made.type()))
+                && Datums.all(made).noneMatch(it -> it instanceof Datum.Keyed || Casts.isHelper(new Val.Data(it)))) {
             return;
         }
         String canonical = call.files().canonical(made.type()).method().desc;

@@ -44,6 +44,9 @@ final class Containers {
                 && !Intervals.isNatural(Intervals.length(call.term(0, Sort.INT)))) {
             call.require(Terms.le(Terms.integer(0), call.term(0, Sort.INT)), "the capacity is not negative");
         }
+        if (taken.equals("java.lang.Class")) {
+            call.nonNull(0);
+        }
         return taken.startsWith("java.util.") ? copy(call, type, call.nonNull(0)) : empty(call, type);
     }
 
@@ -101,7 +104,7 @@ final class Containers {
             case "addAll" -> call -> Models.call(call, "addElements", call.argument(0), call.nonNull(1));
             case "swap" -> call -> Models.call(call, CollectionsModel.class, "swap", call.arguments());
             case "disjoint" -> Containers::disjoint;
-            case "noneOf" -> call -> empty(call, result);
+            case "noneOf" -> call -> empty(call.with(List.of(call.nonNull(0))), result);
             case "unmodifiableList", "unmodifiableSet", "unmodifiableMap" -> Containers::unmodifiable;
             case "nCopies" ->
                 call -> {
@@ -139,9 +142,13 @@ final class Containers {
             Datum.Origin inner = keyed.origin();
             return new Val.Data(keyed.from(new Datum.Origin(inner.family(), inner.mayCompare(), inner.sharers())));
         }
-        return content instanceof Val.Opaque view
-                ? Sources.view(Datum.Origin.of(view.type()).family(), now -> Sources.runs(now, view))
-                : content;
+        if (content instanceof Val.Opaque view) {
+            if (!(view.content() instanceof Maps.View of && of.part().equals("keySet"))) {
+                throw call.refusal("a wrapper of a view other than keySet(); use the view itself, or a copy");
+            }
+            return Sources.view(Set.class, new Maps.View(of.map(), of.part(), true));
+        }
+        return content;
     }
 
     private static Val frozen(Call call, Val fresh) {

@@ -236,7 +236,7 @@ final class Lists {
                     marks);
         }
         Datum.Keyed part = reindexed(Store.shallow(call, self), Terms.sub(to, from), index -> Terms.add(index, from));
-        return Store.immutable(part.from(part.origin().sharedWith(marks)));
+        return Store.immutable(part.from(Datum.Origin.of(List.class).sharedWith(marks)));
     }
 
     static Datum.Keyed reindexed(Datum.Keyed list, Term length, UnaryOperator<Term> oldIndex) {

@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 /** The methods of sets and maps. That no key or value is null is an obligation. */
 final class Maps {
     /** The keys, values or entries of a map. */
-    record View(Val map, String part) implements Sources.Lazy {
+    record View(Val map, String part, boolean isReadOnly) implements Sources.Lazy {
         @Override
         public List<Run> runs(Call now) {
             return Maps.runs(now, map, part, false);
@@ -74,9 +74,9 @@ final class Maps {
                 yield Val.Poison.WORD;
             }
             case "replaceAll/1" -> replaceAll(call, apart(Store.shallow(call, self)));
-            case "removeIf/1" -> removeIf(call, new View(self, "keySet"));
+            case "removeIf/1" -> removeIf(call, new View(self, "keySet", false));
             case "keySet/0", "values/0", "entrySet/0" ->
-                Sources.view(method.getReturnType(), new View(self, call.name()));
+                Sources.view(method.getReturnType(), new View(self, call.name(), false));
             case "first/0", "firstKey/0" -> Sequences.requireFirst(call, Sources.runs(call, self));
             case "last/0", "lastKey/0" -> Sequences.requireFirst(call, Sequences.reversed(Sources.runs(call, self)));
             case "merge/3", "compute/2", "computeIfAbsent/2", "computeIfPresent/2" -> withFunction(call, method);
@@ -104,13 +104,18 @@ final class Maps {
                         call,
                         SortedModel.class,
                         call.name().replace("Key", ""),
-                        List.of(Sources.view(Set.class, new View(self, "keySet")), present(call, call.argument(1))));
+                        List.of(
+                                Sources.view(Set.class, new View(self, "keySet", true)),
+                                present(call, call.argument(1))));
             default -> Containers.common(call, method);
         };
     }
 
     /** A method of the keys, values or entries. */
     static Val operate(Call call, Method method, View view) {
+        if (view.isReadOnly && !call.name().equals("contains")) {
+            return Containers.common(call, method);
+        }
         if (call.name().equals("removeIf")) {
             return removeIf(call, view);
         }

@@ -288,7 +288,9 @@ final class Store {
                 && view.content() instanceof Maps.View of
                 && of.part().equals("keySet")
                 && call.target().kind == Target.Kind.SEND) {
-            return new Val.Data(lent(Maps.asSet(call, value), lend(call, of.map(), 0)));
+            boolean mayCompare = keyed(call, of.map()).origin().mayCompare();
+            Datum.Keyed keys = Maps.asSet(call, value).from(new Datum.Origin(Set.class, mayCompare, Set.of()));
+            return new Val.Data(lent(keys, lend(call, of.map(), 0)));
         }
         if (value instanceof Val.Either either) {
             return Conditionals.join(

@@ -117,7 +117,7 @@ final class Table {
             Stream IntStream LongStream: of empty ofNullable concat range rangeClosed boxed filter limit skip
             Stream IntStream LongStream: map mapToObj mapToInt mapToLong flatMap flatMapToInt
             Stream IntStream LongStream: count sum min max reduce anyMatch allMatch noneMatch findFirst
-            Stream IntStream LongStream: forEach forEachOrdered toList toArray collect
+            Stream IntStream LongStream: forEach forEachOrdered toList toArray() collect
             Stream IntStream LongStream: sorted: compares
             Stream IntStream LongStream: distinct: compares hashes
             Stream IntStream LongStream: findAny: varies

@@ -42,7 +42,7 @@ final class ComparatorMeanings {
     /** The order by the key that is this argument, which the next argument compares if there is one. */
     private static ComparatorKey by(Call call, Class<?> function, int key) {
         ComparatorKey order = key + 1 < call.arguments().size() ? ordering(call, key + 1) : new ComparatorKey.Natural();
-        return new ComparatorKey.By(function, call.argument(key), order);
+        return new ComparatorKey.By(function, call.nonNull(key), order);
     }
 
     private static Val then(Call call, ComparatorKey second) {

@@ -121,14 +121,17 @@ public final class ScalarModel {
     }
 
     static <T, U> Optional<U> map(Optional<T> option, Function<T, U> function) {
+        Objects.requireNonNull(function);
         return option.isPresent() ? Optional.ofNullable(function.apply(option.get())) : Optional.empty();
     }
 
     static <T, U> Optional<U> flatMap(Optional<T> option, Function<T, Optional<U>> function) {
+        Objects.requireNonNull(function);
         return option.isPresent() ? Objects.requireNonNull(function.apply(option.get())) : Optional.empty();
     }
 
     static <T> Optional<T> filter(Optional<T> option, Predicate<T> test) {
+        Objects.requireNonNull(test);
         return option.isPresent() && test.test(option.get()) ? option : Optional.empty();
     }
 
