@@ -69,6 +69,7 @@ class RealRunsTest {
         }
 
         @Override
+        @SuppressWarnings("Incomparable") // that is one of the faults
         protected void init(Integer input) {
             if (fault == Fault.VIEW_OF_ARRAY) {
                 shown = Arrays.asList(tally);
@@ -171,15 +172,15 @@ class RealRunsTest {
 
         @Override
         protected List<Round<?>> openingRounds() {
-            return List.of(new Step());
+            return List.of(new Count());
         }
 
         @Override
         protected List<Round<?>> rounds() {
-            return List.of(new Step());
+            return List.of(new Count());
         }
 
-        final class Step extends Round<Integer> {
+        final class Count extends Round<Integer> {
             @Override
             public void send(Outbox<Integer> out) {
                 out.broadcast(x);

@@ -59,8 +59,8 @@ final class StaticFields {
             }
             Object value = field.get(owner);
             // no constant may read a field that is declared as an array
-            return value != null && field.getType().isArray() ? anyMayChange(value, seen) : mayChange(value, seen);
-        } catch (IllegalAccessException | LinkageError neverRead) {
+            return (value != null && field.getType().isArray()) ? anyMayChange(value, seen) : mayChange(value, seen);
+        } catch (IllegalAccessException | NoClassDefFoundError neverRead) {
             return hasChanges;
         }
     }
