@@ -192,6 +192,7 @@ class CollectionsTest {
         final Set<Integer> seen = new HashSet<>();
         Set<Integer> old = new HashSet<>();
         int first;
+        boolean sawChange;
 
         Flood(int fault) {
             this.fault = fault;
@@ -220,7 +221,9 @@ class CollectionsTest {
 
             @Override
             public void update(Mailbox<Set<Integer>> in) {
+                int before = old.size();
                 in.forEach(seen::addAll);
+                sawChange = old.size() != before;
                 old = fault == 1 && in.isEmpty() ? seen : new HashSet<>(seen);
                 first = (fault == 2 ? Set.copyOf(seen) : seen).iterator().next();
                 if (fault == 3) {
@@ -266,7 +269,7 @@ class CollectionsTest {
         ExplorationOptions options = ExplorationOptions.of(2).withRounds(2);
         Specification<Flood> constant =
                 spec -> spec.step("stays", (before, now) -> now.forAll(p -> p.seen.equals(before.at(p).seen)));
-        Specification<Flood> small = spec -> spec.invariant("small", g -> g.forAll(p -> !p.seen.contains(2)));
+        Specification<Flood> apart = spec -> spec.invariant("apart", g -> g.forAll(p -> !p.sawChange));
         Specification<Flood> liars = spec -> {
             spec.assume(ValueFaults.atMostAltered(p -> 1));
             spec.invariant(
@@ -277,8 +280,8 @@ class CollectionsTest {
 
         assertThat(Explorer.explore(flood(0, constant), options)).isInstanceOf(Exploration.Refuted.class);
         assertThat(Explorer.explore(flood(0, liars), options)).isInstanceOf(Exploration.Refuted.class);
-        assertThatThrownBy(() -> Explorer.explore(flood(1, small), options))
-                .hasMessageStartingWith("fields seen and old of " + Flood.class.getName() + " hold the same HashSet");
+        assertThat(Explorer.explore(flood(1, apart), options)).isInstanceOf(Exploration.Refuted.class);
+        assertThat(Explorer.explore(flood(0, apart), options)).isNotInstanceOf(Exploration.Refuted.class);
     }
 
     /** Its messages are objects without {@code equals}, which it keeps and forwards. */

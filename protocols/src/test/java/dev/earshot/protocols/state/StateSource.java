@@ -20,6 +20,7 @@ final class StateSource {
         Map<Integer, Integer> m = new TreeMap<>(), k = Map.of();
         Box box = new Box(List.of()); Item item = new Item(); List<Item> items = new ArrayList<>();
         Guarded guarded = new Guarded(List.of());
+        record Held(List<Item> all) { Held { all = new ArrayList<>(all); } } Held held = new Held(List.of());
         Integer none; int x; boolean c, d;
         protected void init(Integer input) { x = input > 0 ? 1 : 0; START }
         protected List<Round<?>> rounds() { return List.of(new One(), new Two()); }
@@ -47,6 +48,7 @@ final class StateSource {
                             "b = LIST;",
                             "box = new Box(LIST);",
                             "guarded = new Guarded(a); a = guarded.content();",
+                            "held = new Held(List.of(item)); items = held.all();",
                             "t = KEYS;",
                             "k = TABLE;",
                             "items.add(item);",

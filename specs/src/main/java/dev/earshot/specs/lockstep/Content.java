@@ -368,6 +368,11 @@ public final class Content {
                     || left instanceof Set<?> != right instanceof Set<?>
                     || differ(elements(left), elements(right), depth, compared);
         }
+        if (left instanceof Object[] values && right instanceof Object[] others) {
+            // an array that was read from bytes has the declared class
+            compared[0]++;
+            return differ(values, others, depth, compared);
+        }
         if (left == null || right == null || left.getClass() != right.getClass()) {
             return true;
         }
@@ -380,9 +385,7 @@ public final class Content {
             return differ(option.orElse(null), ((Optional<?>) right).orElse(null), depth + 1, compared);
         }
         if (type.isArray()) {
-            return left instanceof Object[] values
-                    ? differ(values, (Object[]) right, depth, compared)
-                    : !Objects.deepEquals(left, right);
+            return !Objects.deepEquals(left, right);
         }
         Shape shape = SHAPES.get(type);
         if (shape.change() != null && Kind.of(type) == Kind.OBJECT && shape.comparesIdentity()) {

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +27,7 @@ public final class Aliases {
         if (places.size() < 2) {
             return List.of();
         }
-        Map<Object, Integer> firsts = new IdentityHashMap<>(places.size());
+        IdentityHashMap<Object, Integer> firsts = new IdentityHashMap<>(places.size());
         List<Integer> pattern = new ArrayList<>();
         for (int place = 0; place < places.size(); place++) {
             Integer first = firsts.putIfAbsent(places.get(place), place);

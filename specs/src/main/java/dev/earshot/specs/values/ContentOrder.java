@@ -55,6 +55,9 @@ public final class ContentOrder {
         if (value instanceof Enum<?> constant) {
             return constant.getDeclaringClass();
         }
+        if (value instanceof Object[]) {
+            return Object[].class;
+        }
         return value instanceof Map<?, ?>
                 ? Map.class
                 : value instanceof Collection<?> ? Collection.class : value.getClass();

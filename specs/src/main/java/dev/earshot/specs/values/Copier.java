@@ -36,9 +36,9 @@ public final class Copier {
     private final @Nullable Object process;
     private final boolean keepsAliases;
     private final List<Object> mutable = new ArrayList<>();
-    private Map<Object, Object> same = Map.of();
-    /** The records whose constructors have replaced a mutable part, and those parts, with their copies. */
-    private Map<Object, Object> rebuilt = Map.of();
+    private @Nullable IdentityHashMap<Object, Object> same;
+    /** The records whose constructors have replaced a mutable part, and all that they hold, with their copies. */
+    private @Nullable IdentityHashMap<Object, Object> rebuilt;
 
     private int objects;
 
@@ -67,7 +67,7 @@ public final class Copier {
      * places that hold such a part must then get that copy.
      */
     boolean beginsAgain() {
-        if (rebuilt.isEmpty()) {
+        if (rebuilt == null) {
             return false;
         }
         copies.clear();
@@ -79,12 +79,26 @@ public final class Copier {
     private void noteRebuilt(Object record, Object copy, @Nullable Object[] given) {
         @Nullable Object[] held = Parts.of(copy);
         for (int i = 0; i < held.length; i++) {
-            if (held[i] != given[i] && held[i] != null && Parts.canChange(held[i])) {
-                Object part = Parts.of(record)[i];
-                rebuilt = rebuilt.isEmpty() ? new IdentityHashMap<>() : rebuilt;
-                rebuilt.put(record, copy);
-                rebuilt.put(same.isEmpty() ? part : same.getOrDefault(part, part), held[i]);
+            if (held[i] != given[i] && Parts.any(held[i], part -> part != null && Parts.canChange(part))) {
+                pin(record, copy);
+                return;
             }
+        }
+    }
+
+    /** Makes the copy final for the original, and so for their parts. */
+    private void pin(@Nullable Object given, @Nullable Object copy) {
+        if (given == null || copy == null || isPlain(given) || isPlain(copy)) {
+            return;
+        }
+        Object original = same == null ? given : same.getOrDefault(given, given);
+        rebuilt = rebuilt == null ? new IdentityHashMap<>() : rebuilt;
+        rebuilt.put(original, copy);
+        pin(backing(original), backing(copy));
+        @Nullable Object[] these = Parts.of(original);
+        @Nullable Object[] those = Parts.of(copy);
+        for (int i = 0; i < Math.min(these.length, those.length); i++) {
+            pin(these[i], those[i]);
         }
     }
 
@@ -170,7 +184,7 @@ public final class Copier {
         if (given == null || isPlain(given)) {
             return given;
         }
-        Object value = same.isEmpty() ? given : same.getOrDefault(given, given);
+        Object value = same == null ? given : same.getOrDefault(given, given);
         Object copy = copies.get(value);
         if (copy == null) {
             Parts.requireShallow(value, depth);

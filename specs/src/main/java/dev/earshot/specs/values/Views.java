@@ -2,6 +2,7 @@ package dev.earshot.specs.values;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +71,11 @@ final class Views {
         @Nullable Object[] held = array.clone();
         Arrays.fill(array, null);
         boolean notices = !before.equals(range);
+        // nothing can be disturbed among nulls alone, so such a range counts as one of the array
+        notices |= !range.isEmpty()
+                && held.length > 0
+                && Arrays.equals(held, array)
+                && Collections.frequency(range, null) == range.size();
         System.arraycopy(held, 0, array, 0, held.length);
         return notices;
     }
