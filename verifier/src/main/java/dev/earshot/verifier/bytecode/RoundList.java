@@ -1,6 +1,7 @@
 package dev.earshot.verifier.bytecode;
 
 import dev.earshot.specs.Round;
+import dev.earshot.specs.types.ValueType;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.classes.Lines;
 import dev.earshot.verifier.bytecode.classes.Site;
@@ -214,6 +215,10 @@ final class RoundList {
         machine.roundsReadFields |= instruction.getOpcode() == Opcodes.GETFIELD && !field.isSynthetic();
         readsState |= instruction.getOpcode() == Opcodes.GETFIELD
                 && (!Modifier.isFinal(field.getModifiers()) || machine.model.isVariable(field));
+        if (machine.model.isVariable(field)
+                && ValueType.of(field.getGenericType()).isMutable()) {
+            return "the mutable field " + instruction.name;
+        }
         return switch (instruction.getOpcode()) {
             case Opcodes.GETFIELD -> own ? null : "field " + instruction.name + " of another object";
             case Opcodes.PUTFIELD -> set ? null : "a write to field " + instruction.name;

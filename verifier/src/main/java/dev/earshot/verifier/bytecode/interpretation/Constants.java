@@ -174,6 +174,9 @@ public final class Constants {
 
     /** The object as data; null if it is none. */
     private Datum datum(Object object) {
+        if (object == null) {
+            return null;
+        }
         if (object instanceof Integer || object instanceof Long || object instanceof Short || object instanceof Byte) {
             return new Datum.Atom(Terms.integer(((Number) object).longValue()), object.getClass());
         }

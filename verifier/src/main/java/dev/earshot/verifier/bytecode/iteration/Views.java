@@ -6,11 +6,13 @@ import dev.earshot.verifier.bytecode.values.Keys;
 import dev.earshot.verifier.bytecode.values.Run;
 import dev.earshot.verifier.bytecode.values.Val;
 import dev.earshot.verifier.transition.Datum;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,7 +105,12 @@ final class Views {
     static Call without(Call call, Val collection) {
         Map<Object, Val> heap = new LinkedHashMap<>(call.heap());
         Val hidden = new Val.Clash("an argument reads the collection while the call changes it; let it read a copy");
-        Store.roots(call, collection).keySet().forEach(root -> heap.put(root, hidden));
+        Set<Val.Cell> roots = Store.roots(call, collection).keySet();
+        heap.replaceAll((place, value) -> {
+            Watch watch = watch(value);
+            return watch == null || Collections.disjoint(watch.roots.keySet(), roots) ? value : hidden;
+        });
+        roots.forEach(root -> heap.put(root, hidden));
         return call.in(heap);
     }
 }

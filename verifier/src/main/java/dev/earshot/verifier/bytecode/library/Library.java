@@ -67,7 +67,9 @@ public final class Library {
         if (type.getPackageName().equals("java.util.function")) {
             return "function";
         }
-        return PACKAGES.contains(type.getPackageName()) || ClassFiles.isOfModel(type) ? type.getSimpleName() : "";
+        // the class behind Arrays.asList is called ArrayList too
+        boolean isListed = PACKAGES.contains(type.getPackageName()) && Modifier.isPublic(type.getModifiers());
+        return isListed || ClassFiles.isOfModel(type) ? type.getSimpleName() : "";
     }
 
     /** Whether the methods of the class are admitted by the table alone. Earshot's other classes are read as code. */
