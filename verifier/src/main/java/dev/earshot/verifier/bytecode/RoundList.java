@@ -38,7 +38,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 final class RoundList {
     /** The calls that make a list or go through one, and run no code of an author. */
     private static final String MAKING =
-            "java/util/((List|ArrayList|Arrays|Collections)[.](of|copyOf|asList|singletonList|unmodifiableList|add|size|iterator)|Iterator.hasNext|Objects.requireNonNull)";
+            "java/util/(List.copyOf|(List|ArrayList|Arrays|Collections)[.](of|asList|singletonList|unmodifiableList|add|size|iterator)|Iterator.hasNext|Objects.requireNonNull)";
 
     private static final String SELECTING = "java/util/((List|ArrayList).get|Iterator.next)";
 
@@ -72,10 +72,10 @@ final class RoundList {
         }
         boolean readsParameters =
                 machine.roundsReadFields && !machine.model.parameters().isEmpty();
-        if (list.chosen != null && (readsParameters || list.readsState)) {
-            list.refuse(list.chosen, "a choice");
-        } else if (list.placed != null && readsParameters) {
+        if (list.placed != null && readsParameters) {
             list.refuse(list.placed, "an index that may depend on a parameter");
+        } else if (list.chosen != null && (readsParameters || list.readsState)) {
+            list.refuse(list.chosen, "a choice");
         }
     }
 
@@ -91,7 +91,7 @@ final class RoundList {
                             && add.desc.startsWith("(I")) {
                 placed = lines.site(i, caller);
             }
-            if (chosen == null && chooses(instructions[i])) {
+            if (chosen == null && (chooses(instructions[i]) || mayFail(instructions[i]))) {
                 chosen = lines.site(i, caller);
             }
             elements += beginsElement(instructions[i]) ? 1 : 0;
@@ -146,6 +146,18 @@ final class RoundList {
                 || List.of(Opcodes.GOTO, Opcodes.IALOAD, Opcodes.AALOAD, Opcodes.IASTORE, Opcodes.ARRAYLENGTH)
                         .contains(opcode)
                 || (instruction instanceof MethodInsnNode call && (call.owner + "." + call.name).matches(SELECTING));
+    }
+
+    /** Whether it is a division, or makes a list or an array of a size that is computed. */
+    private static boolean mayFail(AbstractInsnNode instruction) {
+        int opcode = instruction.getOpcode();
+        return (opcode >= Opcodes.IDIV && opcode <= Opcodes.LREM)
+                || ((opcode == Opcodes.NEWARRAY || opcode == Opcodes.ANEWARRAY || isSized(instruction))
+                        && instruction.getPrevious().getOpcode() > Opcodes.SIPUSH);
+    }
+
+    private static boolean isSized(AbstractInsnNode instruction) {
+        return instruction instanceof MethodInsnNode call && (call.owner + call.desc).equals("java/util/ArrayList(I)V");
     }
 
     private String obstacle(AbstractInsnNode instruction, ClassFiles.Code code) {

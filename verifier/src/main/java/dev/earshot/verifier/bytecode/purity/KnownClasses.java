@@ -2,8 +2,10 @@ package dev.earshot.verifier.bytecode.purity;
 
 import dev.earshot.specs.Round;
 import dev.earshot.specs.lockstep.TypeArguments;
+import dev.earshot.specs.values.Parts;
 import dev.earshot.verifier.bytecode.classes.ClassFiles;
 import dev.earshot.verifier.bytecode.library.Library;
+import java.lang.reflect.Field;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
@@ -65,6 +67,25 @@ final class KnownClasses {
             isIncomplete |= plain.getTypeParameters().length > 0 && plain != Class.class;
             addClass(plain, isState);
         }
+    }
+
+    /** Whether it is a constant of records, enums and the JDK's immutable objects, so that it is as known as a state. */
+    static boolean holdsData(Field field) {
+        try {
+            return Modifier.isStatic(field.getModifiers())
+                    && field.trySetAccessible()
+                    && !Parts.any(field.get(null), part -> part != null && !isData(part.getClass()));
+        } catch (IllegalAccessException e) {
+            return false;
+        }
+    }
+
+    private static boolean isData(Class<?> type) {
+        return type.isRecord()
+                || type.isEnum()
+                || type == BigInteger.class
+                || Library.isImmutable(type)
+                || Library.isValue(org.objectweb.asm.Type.getType(type));
     }
 
     private void addClass(Class<?> type, boolean isState) {

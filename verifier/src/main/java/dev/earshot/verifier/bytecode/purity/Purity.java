@@ -176,7 +176,7 @@ public final class Purity {
             requireData(Type.getType(instruction.desc), code, "the object in field " + field.getName());
         }
         if (!writes && isRoot && !ClassFiles.isOfJdk(field.getDeclaringClass())) {
-            known.add(field.getGenericType(), isState.test(field));
+            known.add(field.getGenericType(), isState.test(field) || KnownClasses.holdsData(field));
         }
     }
 
