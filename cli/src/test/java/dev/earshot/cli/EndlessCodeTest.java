@@ -65,7 +65,7 @@ class EndlessCodeTest {
         assertThat(Golden.hashless(ran.both())).isEqualTo("""
                 RAN 1 instance on Akka   Endless   n=1, inputs 0
                   no claim was checked: no global state was observed
-                  undecided: 1 instance had no decision of every process in time; try a longer --limit or another --timeout
+                  undecided: 1 instance had no decision of every process in time
                   a process had not come back from its code 5 s after it was told to stop; see whether each loop there has an end
                   note: Endless has no claims, so nothing was checked
                   classes <hash>
