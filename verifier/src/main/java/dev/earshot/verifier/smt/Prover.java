@@ -319,7 +319,7 @@ public final class Prover {
     }
 
     /**
-     * About how many terms {@link #satisfiable} writes out for these formulas: each once for all values of its variables.
+     * About how many terms with nested keys {@link #satisfiable} writes out for these formulas: each once for all values of its variables.
      *
      * @hidden
      */

@@ -48,7 +48,6 @@ final class SearchDomains {
 
     static final String TOO_MANY_KEYS = "too many combinations of keys";
 
-    private final Set<Term> parts = new HashSet<>();
     private final Set<Term> nested = new HashSet<>();
     /** How many integers are left, up to 2; 0 for all. */
     private int narrowed;
@@ -94,14 +93,10 @@ final class SearchDomains {
         return new SearchDomains(sequent, formulas, n);
     }
 
-    /** About how many terms a search writes out: each part of a formula once for all values of its variables. */
+    /** About how many terms with nested keys a search writes out: each once for all values of its variables. */
     double instances() {
-        return instances(parts);
-    }
-
-    private double instances(Set<Term> of) {
-        int integers = of.isEmpty() ? 0 : structure().domain(Sort.INT).size();
-        return of.stream()
+        int integers = nested.isEmpty() ? 0 : structure().domain(Sort.INT).size();
+        return nested.stream()
                 .mapToDouble(part -> part.free().stream()
                         .mapToDouble(it -> it.sort() == Sort.INT ? integers : n)
                         .reduce(1, (one, other) -> one * other))
@@ -110,7 +105,7 @@ final class SearchDomains {
 
     /** Whether it takes too long to write out the nested quantifiers over integers. No effort of the solver counts that. */
     boolean isTooLarge() {
-        return instances(nested) > MOST_NESTED;
+        return instances() > MOST_NESTED;
     }
 
     /** Whether only a few integers are tried, since it would be too large otherwise. */
@@ -124,9 +119,7 @@ final class SearchDomains {
 
     private void part(Term part) {
         sorts.add(part.sort());
-        if (!part.free().isEmpty()
-                && parts.add(part)
-                && part.free().size() >= NESTED
+        if (part.free().size() >= NESTED
                 && part.free().stream().filter(it -> it.sort() == Sort.INT).count() >= NESTED) {
             nested.add(part);
         }

@@ -126,7 +126,7 @@ public final class BranchCases {
         return none == LARGEST;
     }
 
-    /** Writing the formulas out for the solver costs effort too, and is not begun if it would cost too much. */
+    /** Writing nested keys out for the solver costs effort too, and is not begun if it would cost too much. */
     private SearchResult search(Way way, List<Labelled> premises, int n) {
         double instances = Prover.instances(premises, n);
         if (instances > MOST_INSTANCES) {

@@ -54,10 +54,10 @@ final class Coverage {
     /** So are those after which what is to be evaluated in each case would have more parts than this. */
     private static final int MOST_PARTS = 300_000;
 
-    /** The effort for one look at a way, and for all looks at all ways. */
+    /** The effort for one look at a way, and for all looks at one condition. */
     private static final long LOOK = 100_000;
 
-    private static final long ALL_LOOKS = 5_000_000;
+    private static final long ALL_LOOKS = 500_000;
 
     private final Map<Term, Condition> conditions = new LinkedHashMap<>();
     private int parts;
@@ -87,7 +87,7 @@ final class Coverage {
     private void look(Condition condition, int way, Structure structure, World world) {
         Term reached = condition.ways[way].reached();
         // the case for a branch is always looked at, since it tells whether the search is over
-        boolean isAfforded = world.isGiven() || condition.effort <= ALL_LOOKS / conditions.size();
+        boolean isAfforded = world.isGiven() || condition.effort <= ALL_LOOKS;
         if (!condition.seen[way] && isAfforded && world.affords(reached)) {
             long before = world.meter.used();
             world.meter.within(LOOK, () -> condition.seen[way] = holds(reached, structure));
