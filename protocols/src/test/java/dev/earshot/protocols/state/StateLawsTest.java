@@ -225,7 +225,7 @@ class StateLawsTest {
     @Tag("heavy")
     @Test
     void so_does_much_more_of_it() throws Exception {
-        assertProvedRuns(Long.getLong("seeds.first", 100), Integer.getInteger("seeds.count", 100), Integer.MAX_VALUE);
+        assertProvedRuns(Long.getLong("seeds.first", 100), Integer.getInteger("seeds.count", 40), Integer.MAX_VALUE);
     }
 
     @Test

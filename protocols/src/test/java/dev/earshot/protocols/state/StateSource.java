@@ -19,8 +19,8 @@ final class StateSource {
         Set<Integer> s = new HashSet<>(), t = Set.of();
         Map<Integer, Integer> m = new TreeMap<>(), k = Map.of();
         Box box = new Box(List.of()); Item item = new Item(); List<Item> items = new ArrayList<>();
-        Guarded guarded = new Guarded(List.of());
-        record Held(List<Item> all) { Held { all = new ArrayList<>(all); } } Held held = new Held(List.of());
+        Guarded guarded;
+        record Held(List<Item> all) { Held { all = new ArrayList<>(all); } } Held held;
         Integer none; int x; boolean c, d;
         protected void init(Integer input) { x = input > 0 ? 1 : 0; START }
         protected List<Round<?>> rounds() { return List.of(new One(), new Two()); }
@@ -106,7 +106,7 @@ final class StateSource {
                             "b.size() > 2",
                             "b.contains(none)",
                             "box.content().contains(x)",
-                            "guarded.content().equals(a)",
+                            "guarded != null && guarded.content().equals(a)",
                             "t.contains(x)",
                             "t.contains(x) && t.contains(none)",
                             "k.containsKey(x)",

@@ -144,7 +144,7 @@ final class Containers {
         }
         if (content instanceof Val.Opaque view) {
             if (!(view.content() instanceof Maps.View of && of.part().equals("keySet"))) {
-                throw call.refusal("a wrapper of a view other than keySet(); use the view itself, or a copy");
+                throw call.refusal("a wrapper of a view other than the keys of a map; use the view, or a copy");
             }
             return Sources.view(Set.class, new Maps.View(of.map(), of.part(), true));
         }
