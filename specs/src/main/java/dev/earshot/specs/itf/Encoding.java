@@ -157,9 +157,15 @@ final class Encoding {
     }
 
     private static String items(Json it) {
-        return it instanceof Json.Array array
-                ? array.items().stream().map(Encoding::readable).collect(Collectors.joining(","))
-                : readable(it);
+        if (!(it instanceof Json.Array array)) {
+            return readable(it);
+        }
+        // a stream takes ten frames for each level, and a value may be nested deeply
+        List<String> texts = new ArrayList<>();
+        for (Json item : array.items()) {
+            texts.add(readable(item));
+        }
+        return String.join(",", texts);
     }
 
     private static String readable(Json it) {
